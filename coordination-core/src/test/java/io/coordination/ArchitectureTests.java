@@ -376,7 +376,9 @@ class ArchitectureTests {
                 unmarkedPackages.add(type.getPackageName());
             }
         }
-        assertThat(unmarkedPackages).as("packages without a @NullMarked package-info").isEmpty();
+        assertThat(unmarkedPackages)
+                .as("packages without a @NullMarked package-info")
+                .isEmpty();
     }
 
     @Test
@@ -390,7 +392,9 @@ class ArchitectureTests {
                 }
             });
         }
-        assertThat(oversizedFiles).as("source files of more than %d lines", MAX_LINES).isEmpty();
+        assertThat(oversizedFiles)
+                .as("source files of more than %d lines", MAX_LINES)
+                .isEmpty();
     }
 
     private static boolean readsClock(JavaAccess<?> access) {

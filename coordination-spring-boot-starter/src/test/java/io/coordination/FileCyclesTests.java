@@ -51,7 +51,10 @@ class FileCyclesTests {
             }
         }
         Map<JavaClass, Set<JavaClass>> reachable = new HashMap<>();
-        dependencies.keySet().forEach(topLevelClass -> reachable.put(topLevelClass, collectReachable(topLevelClass, new HashSet<>())));
+        dependencies
+                .keySet()
+                .forEach(topLevelClass ->
+                        reachable.put(topLevelClass, collectReachable(topLevelClass, new HashSet<>())));
         Set<String> cycles = new TreeSet<>();
         reachable.forEach((topLevelClass, reachableFiles) -> cycles.add(reachableFiles.stream()
                 .filter(other -> reachable.getOrDefault(other, Set.of()).contains(topLevelClass))

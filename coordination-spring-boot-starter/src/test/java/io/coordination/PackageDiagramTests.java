@@ -31,7 +31,8 @@ class PackageDiagramTests {
         for (MatchResult arrow : ARROW.matcher(Files.readString(Path.of("..", "CONTRIBUTING.md")))
                 .results()
                 .toList()) {
-            documentedDependencies.put(arrow.group(1), new TreeSet<>(Set.of(arrow.group(2).split(" & "))));
+            documentedDependencies.put(
+                    arrow.group(1), new TreeSet<>(Set.of(arrow.group(2).split(" & "))));
         }
 
         assertThat(documentedDependencies).isEqualTo(actualDependencies());

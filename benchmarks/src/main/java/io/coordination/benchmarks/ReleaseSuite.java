@@ -6,7 +6,7 @@ import io.coordination.benchmarks.lock.LockBenchmark;
 import io.coordination.benchmarks.operation.ExecuteBenchmark;
 import io.coordination.benchmarks.operation.SubmitBenchmark;
 import io.coordination.benchmarks.report.Comparison;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Setting;
 import io.coordination.benchmarks.report.Subject;
@@ -23,7 +23,7 @@ final class ReleaseSuite {
     private static final Path RELEASED_JARS_DIRECTORY = Path.of("tests/compatibility/released/0.1");
 
     private final Comparison comparison;
-    private final Goals goals = new Goals();
+    private final GoalTable goals = new GoalTable();
 
     ReleaseSuite(Comparison comparison) {
         this.comparison = comparison;
@@ -49,8 +49,11 @@ final class ReleaseSuite {
         // Fail if a jar is missing, because the fork would silently use the current classes instead
         String jars = RELEASED_JARS_DIRECTORY.resolve("coordination-core.jar").toRealPath()
                 + File.pathSeparator
-                + RELEASED_JARS_DIRECTORY.resolve("coordination-spring-boot-starter.jar").toRealPath();
+                + RELEASED_JARS_DIRECTORY
+                        .resolve("coordination-spring-boot-starter.jar")
+                        .toRealPath();
         Subject subject = new Subject(benchmark, method, label, method);
-        goals.addUpperBound(label, 1.03, comparison.measureTimeRatio(jars, subject, new Setting(label, threads, Map.of())));
+        goals.addUpperBound(
+                label, 1.03, comparison.measureTimeRatio(jars, subject, new Setting(label, threads, Map.of())));
     }
 }

@@ -26,7 +26,8 @@ final class CausalOrder<K> {
             while (senders.hasNext(next)) {
                 K awaitedSender = senders.findBlockingSender(next);
                 if (awaitedSender != null) {
-                    blockedSenders.computeIfAbsent(awaitedSender, key -> new LinkedHashSet<>())
+                    blockedSenders
+                            .computeIfAbsent(awaitedSender, key -> new LinkedHashSet<>())
                             .add(next);
                     break;
                 }

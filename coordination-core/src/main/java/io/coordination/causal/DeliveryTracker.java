@@ -172,7 +172,9 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
      * before it are handled too.
      */
     private void drainHandled() {
-        for (UnhandledMessage next = unhandled.peek(); next != null && next.pendingSubscribers == 0; next = unhandled.peek()) {
+        for (UnhandledMessage next = unhandled.peek();
+                next != null && next.pendingSubscribers == 0;
+                next = unhandled.peek()) {
             unhandled.remove();
             // This is a different log if the sender was considered terminated but turned out to have more messages
             SenderLog log = processes.log(next.log.sender);

@@ -56,7 +56,9 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
         }
         List<ProcessId> sourceProcesses = sourceProcesses(log);
         if (!sourceProcesses.isEmpty()) {
-            effects.send(sourceProcesses.get(log.requestAttempts % sourceProcesses.size()), new ResendRequest(log.sender, ranges));
+            effects.send(
+                    sourceProcesses.get(log.requestAttempts % sourceProcesses.size()),
+                    new ResendRequest(log.sender, ranges));
         }
         log.nextRequestAt = now + Math.min(MAX_DELAY, INITIAL_DELAY << Math.min(++log.requestAttempts, MAX_DOUBLINGS));
     }
@@ -83,7 +85,8 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
      */
     boolean isLost(SenderLog log, RemoteProcess from, long last, long now) {
         from.forgotten.merge(log.sender, last, Math::max);
-        if (processes.remotes.values().stream().noneMatch(remote -> remote.mayHaveMessageAfter(log.sender, log.delivered()))) {
+        if (processes.remotes.values().stream()
+                .noneMatch(remote -> remote.mayHaveMessageAfter(log.sender, log.delivered()))) {
             return true;
         }
         log.nextRequestAt = now;

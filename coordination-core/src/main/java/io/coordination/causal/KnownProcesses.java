@@ -429,17 +429,14 @@ final class KnownProcesses {
         long minHandled = isCoveredByAllDigests ? log.handled() : log.forgotten();
         for (RemoteProcess remote : unlinked) {
             Progress remoteProgress = remote.progress(log.sender);
-            minDelivered =
-                    remote.isStopped ? minDelivered : Math.min(minDelivered, remoteProgress.delivered());
-            minHandled =
-                    isCoveredByAllDigests ? Math.min(minHandled, remoteProgress.handled()) : minHandled;
+            minDelivered = remote.isStopped ? minDelivered : Math.min(minDelivered, remoteProgress.delivered());
+            minHandled = isCoveredByAllDigests ? Math.min(minHandled, remoteProgress.handled()) : minHandled;
         }
         // The messages of departed senders count as handled, so causally earlier messages must count as handled too
         minHandled = Math.max(minHandled, log.forgotten());
         // Omit local messages that have not been pushed yet, or the receiver would request them
         long known = log == ownLog ? Math.max(receiver.lastPushed, ownLog.forgotten()) : log.known();
         Presence presence = isLinked(log) ? Presence.LINKED : Presence.NOT_LINKED;
-        return new Progress(
-                log.sender, presence, known, log.delivered(), log.handled(), minDelivered, minHandled);
+        return new Progress(log.sender, presence, known, log.delivered(), log.handled(), minDelivered, minHandled);
     }
 }

@@ -108,7 +108,8 @@ final class LoggingMessageObserver implements MessageObserver {
 
     @Override
     public void leftEarly() {
-        log.warn("This instance is shutting down before other instances have confirmed its last messages." + " Those instances may miss some of the messages.");
+        log.warn("This instance is shutting down before other instances have confirmed its last messages."
+                + " Those instances may miss some of the messages.");
     }
 
     @Override

@@ -27,7 +27,11 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
         List<ProcessId> upToDate = new ArrayList<>(processes.remotes.size());
         for (RemoteProcess remote : processes.remotes.values()) {
             boolean isNextInSequence = remote.lastPushed == last.id().number() - 1;
-            if (remote.linked && remote.isJoined() && !remote.isPushing && isNextInSequence && remote.nextPushAt <= now) {
+            if (remote.linked
+                    && remote.isJoined()
+                    && !remote.isPushing
+                    && isNextInSequence
+                    && remote.nextPushAt <= now) {
                 remote.lastPushed++;
                 upToDate.add(remote.process);
             } else {

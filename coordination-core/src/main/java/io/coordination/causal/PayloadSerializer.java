@@ -16,7 +16,8 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory) {
             Topics.requireValidName(topic);
             bytes = write(payload);
         } catch (Exception | LinkageError | StackOverflowError failure) {
-            throw refusalFactory.create(topic, Reason.INVALID, "It cannot be serialized: " + failure.getMessage(), failure);
+            throw refusalFactory.create(
+                    topic, Reason.INVALID, "It cannot be serialized: " + failure.getMessage(), failure);
         }
         if (bytes.length > maxBytes) {
             String detail = "It has " + bytes.length + " bytes, but the maximum is " + maxBytes

@@ -53,7 +53,8 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         serializer = new PayloadSerializer(from.codec, refusalFactory);
         shutdownTimeout = from.farewell;
         stepper = new Stepper(from.timeSource, from.scheduler, this::afterStep);
-        HandlerCall handlerCall = new HandlerCall(serializer, from.deadLetters, from.keptDeadLetters, observers, from.timeSource);
+        HandlerCall handlerCall =
+                new HandlerCall(serializer, from.deadLetters, from.keptDeadLetters, observers, from.timeSource);
         effects = new EffectRunner(from.self, from.settings, channel, from.workers(), handlerCall, stepper);
         broadcast = effects.broadcast;
         publications = effects.publications;
@@ -211,8 +212,8 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     private void failDeferred(Publication deferred) {
         String detail = "This instance is shutting down, and has not joined since it started.";
-        effects.runOnWorkerAfterStep(() ->
-                deferred.confirmed.completeExceptionally(refusalFactory.create(deferred.topic, Reason.CLOSED, detail, null)));
+        effects.runOnWorkerAfterStep(() -> deferred.confirmed.completeExceptionally(
+                refusalFactory.create(deferred.topic, Reason.CLOSED, detail, null)));
     }
 
     private static boolean await(CompletableFuture<?> future, Duration timeout) {

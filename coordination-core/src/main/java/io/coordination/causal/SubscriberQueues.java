@@ -66,8 +66,8 @@ final class SubscriberQueues {
         List<SubscriberQueue> queues = byTopic.getOrDefault(topic, List.of());
         List<Type> types =
                 queues.stream().map(queue -> queue.subscriber.type()).distinct().toList();
-        queues.forEach(queue ->
-                queue.foreignPayloadFilter = handlerCall.payloads().codec().otherTypesFilter(queue.subscriber.type(), types));
+        queues.forEach(queue -> queue.foreignPayloadFilter =
+                handlerCall.payloads().codec().otherTypesFilter(queue.subscriber.type(), types));
     }
 
     /** Removes a subscriber. Its pending messages count as handled. */

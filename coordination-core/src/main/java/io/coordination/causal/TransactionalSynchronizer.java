@@ -43,10 +43,19 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         if (publishingByTopic.containsValue(Publishing.DURABLE)) {
             Outbox outbox = Objects.requireNonNull(
                     builder.outbox, "Durable messages require an outbox: call SynchronizerBuilder.outbox");
-            Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(builder.timeSource);
+            Scheduler scheduler =
+                    builder.scheduler != null ? builder.scheduler : new SystemScheduler(builder.timeSource);
             durableMessages = new DurableMessages(
-                    target, target::isHandledByRunning, refusalFactory, maxUnhandledBytes, builder.self, outbox, builder.timeSource, scheduler);
-            abandonedMessages = new AbandonedMessages(durableMessages, Objects.requireNonNull(builder.lockManager, "locks"));
+                    target,
+                    target::isHandledByRunning,
+                    refusalFactory,
+                    maxUnhandledBytes,
+                    builder.self,
+                    outbox,
+                    builder.timeSource,
+                    scheduler);
+            abandonedMessages =
+                    new AbandonedMessages(durableMessages, Objects.requireNonNull(builder.lockManager, "locks"));
         } else {
             durableMessages = null;
             abandonedMessages = null;
@@ -64,8 +73,11 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         int maxPayloadSize = isDurable ? Envelope.MAX_PAYLOAD_BYTES : MessageSettings.LARGEST_PAYLOAD;
         // Serialize before the commit: the caller may modify the payload later, and sees a serialization failure
         // immediately
-        PendingMessage message = new PendingMessage(topic, payloadSerializer.write(topic, payload, maxPayloadSize), options);
-        return isDurable && durableMessages != null ? publishDurably(durableMessages, message) : publishAfterCommit(message);
+        PendingMessage message =
+                new PendingMessage(topic, payloadSerializer.write(topic, payload, maxPayloadSize), options);
+        return isDurable && durableMessages != null
+                ? publishDurably(durableMessages, message)
+                : publishAfterCommit(message);
     }
 
     private CompletionStage<MessageId> publishAfterCommit(PendingMessage message) {

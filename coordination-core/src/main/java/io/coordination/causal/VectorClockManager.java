@@ -139,7 +139,8 @@ public final class VectorClockManager<M> {
                 return new Duplicate<>();
             }
             boolean isNext = number == clock.get(sender) + 1;
-            Buffered<M> missingDependency = isNext ? missingDependency(sender, stamp) : new Buffered<>(sender, clock.get(sender) + 1);
+            Buffered<M> missingDependency =
+                    isNext ? missingDependency(sender, stamp) : new Buffered<>(sender, clock.get(sender) + 1);
             if (missingDependency != null && size >= capacity) {
                 return new Refused<>(Why.NO_ROOM);
             }
@@ -202,7 +203,8 @@ public final class VectorClockManager<M> {
 
         @Override
         public @Nullable String findBlockingSender(String sender) {
-            Buffered<M> missingDependency = missingDependency(sender, next(sender).stamp());
+            Buffered<M> missingDependency =
+                    missingDependency(sender, next(sender).stamp());
             return missingDependency == null ? null : missingDependency.member();
         }
 

@@ -101,7 +101,8 @@ final class Handshake {
     private void acceptDiscovered(Greeting hello) throws LinkRefusedException {
         String addressee = hello.fields().getOrDefault(Greeting.TO, "a listed member");
         if (!addressee.equals(local.self().toString())) {
-            String reason = remoteProcess() + " expected " + addressee + " at an address that now belongs to " + local.self() + ".";
+            String reason = remoteProcess() + " expected " + addressee + " at an address that now belongs to "
+                    + local.self() + ".";
             // The dialer has not learned of a restart yet
             throw addressee.startsWith(node + "/")
                     ? LinkRefusedException.temporary(reason)
@@ -163,7 +164,10 @@ final class Handshake {
         return contact == null || contact.encryption() instanceof Encryption.Tls
                 ? previous
                 : new LegacyCipher(
-                        contact.secret(), role, Objects.requireNonNull(dialerGreeting), Objects.requireNonNull(acceptorGreeting));
+                        contact.secret(),
+                        role,
+                        Objects.requireNonNull(dialerGreeting),
+                        Objects.requireNonNull(acceptorGreeting));
     }
 
     void verifyDialerProof(Frame.Proof proof) throws LinkRefusedException {

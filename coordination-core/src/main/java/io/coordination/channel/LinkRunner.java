@@ -39,7 +39,8 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     /** The process at the remote end, once it has been admitted. */
     volatile @Nullable ProcessId process;
 
-    LinkRunner(String dialedNodeId, Function<LinkRunner, Link.Listener> listener, LinkIdentity identity, TimeSource time) {
+    LinkRunner(
+            String dialedNodeId, Function<LinkRunner, Link.Listener> listener, LinkIdentity identity, TimeSource time) {
 
         this.time = time;
         Moment now = time.now();

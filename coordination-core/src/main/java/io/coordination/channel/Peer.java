@@ -134,7 +134,8 @@ final class Peer {
     /** Whether a direct address has responded but the link is not up yet. */
     boolean isInHandshake() {
         return routes.stream()
-                .anyMatch(route -> route.isDialing && !route.isThroughStore() && route.isAwaitingHandshake.getAsBoolean());
+                .anyMatch(route ->
+                        route.isDialing && !route.isThroughStore() && route.isAwaitingHandshake.getAsBoolean());
     }
 
     boolean isDialing() {

@@ -165,7 +165,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
     /** {@return the number of messages waiting in a lane, across all links} */
     public int waiting(Lane lane) {
         return linkStatistics().values().stream()
-                .mapToInt(statistics -> lane == Lane.CONTROL ? statistics.queuedControlFrames() : statistics.queuedDataFrames())
+                .mapToInt(statistics ->
+                        lane == Lane.CONTROL ? statistics.queuedControlFrames() : statistics.queuedDataFrames())
                 .sum();
     }
 
@@ -235,7 +236,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
             expectsOthers = withLock(membership::willDialBack);
         }
         effects.run();
-        long nextLinkTickAt = links.stream().mapToLong(LinkRunner::nextTickAt).min().orElse(Long.MAX_VALUE);
+        long nextLinkTickAt =
+                links.stream().mapToLong(LinkRunner::nextTickAt).min().orElse(Long.MAX_VALUE);
         long nextCheckAt = time.nanos() + LinkLimits.PING_INTERVAL.toNanos();
         return applyMinInterval(Math.min(Math.min(nextLinkTickAt, nextCheckAt), withLock(membership::nextDue)));
     }

@@ -63,7 +63,8 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         managers = builder.managers;
         channel = builder.channel;
         workers = builder.workers;
-        stepper = new Stepper(builder.time, builder.scheduler, now -> isStarted ? knownConnections.tick(now) : Alarm.NEVER);
+        stepper = new Stepper(
+                builder.time, builder.scheduler, now -> isStarted ? knownConnections.tick(now) : Alarm.NEVER);
     }
 
     @Override
@@ -134,8 +135,9 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
         @Override
         public Body snapshot() {
-            return stepper.take(now -> body(Report.toText(
-                    knownConnections.getReports().stream().map(ReceivedReport::report).toList())));
+            return stepper.take(now -> body(Report.toText(knownConnections.getReports().stream()
+                    .map(ReceivedReport::report)
+                    .toList())));
         }
 
         @Override

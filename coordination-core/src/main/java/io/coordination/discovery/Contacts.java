@@ -45,7 +45,8 @@ final class Contacts {
         this.security = security;
         legacyKeys = security.legacyRejectionReason() == null ? LegacyKeys.generate() : Optional.empty();
         String legacyKey = legacyKeys.map(LegacyKeys::publicKey).orElse(RegistrationDetails.NO_KEY);
-        ownDetails = new RegistrationDetails(legacyKey, key.fingerprint(), mailbox, directTransport.addresses()).toText();
+        ownDetails =
+                new RegistrationDetails(legacyKey, key.fingerprint(), mailbox, directTransport.addresses()).toText();
     }
 
     List<Contact> resolve(Collection<Registry.Entry> entries) {
@@ -63,7 +64,9 @@ final class Contacts {
         try {
             RegistrationDetails details = RegistrationDetails.parse(registration.details());
             String fingerprint = details.fingerprint();
-            return fingerprint != null ? createTlsContact(process, details, fingerprint) : createLegacyContact(process, details);
+            return fingerprint != null
+                    ? createTlsContact(process, details, fingerprint)
+                    : createLegacyContact(process, details);
         } catch (GeneralSecurityException | RuntimeException unusable) {
             return createUnlinkableContact(
                     process,
@@ -80,7 +83,8 @@ final class Contacts {
         return new Contact(process, addresses(details), secret, tls);
     }
 
-    private Contact createLegacyContact(ProcessId process, RegistrationDetails details) throws GeneralSecurityException {
+    private Contact createLegacyContact(ProcessId process, RegistrationDetails details)
+            throws GeneralSecurityException {
         if (legacyKeys.isEmpty()) {
             return createUnlinkableContact(
                     process,

@@ -233,7 +233,11 @@ public final class Discovery {
 
     private void renew() {
         if (roster.exclusionReason() == null) {
-            registry.put(mailboxAddress, self, contacts().ownDetails, roster.interval().multipliedBy(LIFETIME_INTERVALS));
+            registry.put(
+                    mailboxAddress,
+                    self,
+                    contacts().ownDetails,
+                    roster.interval().multipliedBy(LIFETIME_INTERVALS));
         }
         read();
         unreachable.update(roster.others(), channel.members(), roster.interval());

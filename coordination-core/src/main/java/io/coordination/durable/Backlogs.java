@@ -134,8 +134,9 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredLetters 
      * instance, then any running instance.
      */
     private String selectReceiver(StoredDeadLetter letter, TopicProgress progress) {
-        List<String> running =
-                progress.findRunningInstances(letter.listener()).stream().map(Cursor::node).toList();
+        List<String> running = progress.findRunningInstances(letter.listener()).stream()
+                .map(Cursor::node)
+                .toList();
         return Stream.concat(Stream.of(letter.node(), node), running.stream())
                 .filter(running::contains)
                 .findFirst()

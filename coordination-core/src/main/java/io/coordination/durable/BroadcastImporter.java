@@ -53,7 +53,8 @@ final class BroadcastImporter implements MessageHandler<Envelope> {
         Envelope envelope = message.payload();
         MessageId id = envelope.id();
         ProcessId sender = Envelope.process(id.sender());
-        boolean isLogged = Envelope.isDurable(id) && (sender.equals(topics.context.self()) || loggingSenders.contains(sender));
+        boolean isLogged =
+                Envelope.isDurable(id) && (sender.equals(topics.context.self()) || loggingSenders.contains(sender));
         if (isLogged || envelope.request() != null || !topics.hasTables()) {
             return;
         }

@@ -178,12 +178,15 @@ final class Dispatcher {
             } else {
                 // Measure the lease from the moment just before the poll was sent
                 waiting.add(new ClaimedKey(
-                        claim, Math.min(now + TIME_SLICE_NANOS, polledAt + LEASE_NANOS - LEASE_MARGIN_NANOS), polledAt + RENEW_AFTER_NANOS));
+                        claim,
+                        Math.min(now + TIME_SLICE_NANOS, polledAt + LEASE_NANOS - LEASE_MARGIN_NANOS),
+                        polledAt + RENEW_AFTER_NANOS));
             }
         }
         pageSize = result.needsLargerPage() ? Math.min(MAX_PAGE_SIZE, poll.pageSize() * 2) : MIN_PAGE_SIZE;
         if (result.nextPollDelay() != null) {
-            workAvailableAt = Math.min(workAvailableAt, now + result.nextPollDelay().toNanos());
+            workAvailableAt =
+                    Math.min(workAvailableAt, now + result.nextPollDelay().toNanos());
         }
     }
 

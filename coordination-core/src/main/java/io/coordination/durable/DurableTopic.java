@@ -116,9 +116,9 @@ final class DurableTopic {
         if (progress == null
                 || !isRegistered
                 || listeners.stream()
-                        .anyMatch(
-                                listener -> progress.find(listener.invoker().name.name(), nodeId)
-                                        .isEmpty())) {
+                        .anyMatch(listener -> progress.find(
+                                        listener.invoker().name.name(), nodeId)
+                                .isEmpty())) {
             register();
             return;
         }
@@ -141,7 +141,9 @@ final class DurableTopic {
         // An instance running release 0.2 may have listeners, which must not receive these messages again after the
         // upgrade
         boolean isDeliveredByBroadcast = hasMessagesWithoutListener && links.hasInstanceOfEarlierRelease();
-        long expiredUpTo = isDeliveredByBroadcast ? snapshot.head() : hasMessagesWithoutListener ? findLastExpiredPosition(snapshot) : 0;
+        long expiredUpTo = isDeliveredByBroadcast
+                ? snapshot.head()
+                : hasMessagesWithoutListener ? findLastExpiredPosition(snapshot) : 0;
         if (Retention.cleanUp(snapshot, instanceTimeout, expiredUpTo).equals(Changes.NONE)) {
             return 0;
         }
@@ -166,7 +168,8 @@ final class DurableTopic {
 
     private long findLastExpiredPosition(TopicProgress progress) {
         long since = progress.now() - TimeUnit.MICROSECONDS.convert(context.retention());
-        return Math.min(progress.head(), store.log().findFirstPositionSince(name, since).orElse(Long.MAX_VALUE) - 1);
+        return Math.min(
+                progress.head(), store.log().findFirstPositionSince(name, since).orElse(Long.MAX_VALUE) - 1);
     }
 
     /** Stops the topic's background tasks, but not its listeners. */

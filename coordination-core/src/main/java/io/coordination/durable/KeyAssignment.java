@@ -57,7 +57,8 @@ final class KeyAssignment {
      */
     static Poll.Result execute(
             Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
-        List<String> requestedKeys = Stream.concat(poll.releases().stream().map(Release::key), poll.keysToRenew().stream())
+        List<String> requestedKeys = Stream.concat(
+                        poll.releases().stream().map(Release::key), poll.keysToRenew().stream())
                 .toList();
         return new KeyAssignment(poll, transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.pageSize()))
                 .assign(transaction, keyExtractor);
@@ -85,8 +86,10 @@ final class KeyAssignment {
         List<Claim> claims = new ArrayList<>();
         dueRows.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
         // If a key already has a row, its new messages queue behind the earlier ones
-        messagesByKey.keySet()
-                .removeIf(key -> rows.containsKey(key) || (stored.existing().contains(key) && !deletedKeys.contains(key)));
+        messagesByKey
+                .keySet()
+                .removeIf(key ->
+                        rows.containsKey(key) || (stored.existing().contains(key) && !deletedKeys.contains(key)));
         addKeys(messagesByKey, claims);
         long cursor = page.isEmpty() ? 0 : page.get(page.size() - 1).position();
         transaction.write(cursor, deliveries, List.copyOf(changedRows.values()), List.copyOf(deletedKeys));
@@ -103,7 +106,12 @@ final class KeyAssignment {
         }
         if (row.first() == release.position()) {
             put(new KeyRow(
-                    row.key(), "", now + toMicros(release.backoff()), release.position(), release.attempts(), row.first()));
+                    row.key(),
+                    "",
+                    now + toMicros(release.backoff()),
+                    release.position(),
+                    release.attempts(),
+                    row.first()));
         } else {
             put(row.with("", now));
         }
@@ -177,7 +185,8 @@ final class KeyAssignment {
         Stream<KeyRow> unread = earliest.size() > poll.maxKeys() && !deletedKeys.isEmpty()
                 ? Stream.of(earliest.get(earliest.size() - 1))
                 : Stream.empty();
-        return Stream.concat(rows.values().stream().filter(row -> !poll.heldKeys().contains(row.key())), unread)
+        return Stream.concat(
+                        rows.values().stream().filter(row -> !poll.heldKeys().contains(row.key())), unread)
                 .map(row -> Duration.of(Math.max(0, row.dueAt() - now), ChronoUnit.MICROS))
                 .min(Comparator.naturalOrder())
                 .orElse(null);

@@ -63,7 +63,8 @@ final class LocalTopics {
         this.lastHeartbeatAt = healthySince;
         topics.forEach(topic -> topicsByName.put(topic, new DurableTopic(topic, context, links, executor)));
         if (mayHaveTables()) {
-            links.registerReceiver(topic -> Optional.ofNullable(topicsByName.get(topic)).ifPresent(DurableTopic::wake));
+            links.registerReceiver(
+                    topic -> Optional.ofNullable(topicsByName.get(topic)).ifPresent(DurableTopic::wake));
         }
     }
 

@@ -29,7 +29,8 @@ final class LogLinks {
      */
     void registerReceiver(Consumer<String> wakeUpListener) {
         if (channel != null) {
-            channel.receive(WAKE_UPS, (from, body) -> wakeUpListener.accept(new String(body.bytes(), StandardCharsets.UTF_8)));
+            channel.receive(
+                    WAKE_UPS, (from, body) -> wakeUpListener.accept(new String(body.bytes(), StandardCharsets.UTF_8)));
         }
     }
 

@@ -77,8 +77,9 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public Subscription subscribe(Subscriber<?> subscriber) {
         String name = subscriber.name();
-        boolean readsLog =
-                !isStarted.get() && topics.topicsByName.containsKey(subscriber.topic()) && subscriber.transfer() == null;
+        boolean readsLog = !isStarted.get()
+                && topics.topicsByName.containsKey(subscriber.topic())
+                && subscriber.transfer() == null;
         if (!readsLog && subscriber.handler() instanceof OncePerApplication) {
             throw new IllegalArgumentException("The subscriber \"" + name
                     + "\" runs once for the application. It must subscribe to a durable topic, before"
@@ -130,7 +131,8 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private <T> LogListener listener(Subscriber<T> subscriber, List<Type> topicTypes) {
-        ListenerInvoker<T> invoker = new ListenerInvoker<>(subscriber, topicTypes, topics.context, backlogs::recordCause);
+        ListenerInvoker<T> invoker =
+                new ListenerInvoker<>(subscriber, topicTypes, topics.context, backlogs::recordCause);
         if (subscriber.handler() instanceof OncePerApplication<T> handler) {
             return new SharedListener<>(invoker, handler, topics.executor);
         }
@@ -195,7 +197,8 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
             stopped.complete(null);
         } else if (!stopped.isDone()) {
             long nextCheckAt = topics.context.time().nanos() + DATABASE_SHUTDOWN_TIMEOUT.toNanos();
-            Object unused = topics.context.scheduler().at(nextCheckAt, () -> completeWhenIdle(listener, stopped, isIdle));
+            Object unused =
+                    topics.context.scheduler().at(nextCheckAt, () -> completeWhenIdle(listener, stopped, isIdle));
         }
     }
 

@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param maxKeys the maximum number of keys to claim
  * @param pageSize the number of new messages to group by key if too few keys are due
  */
-record Poll(String owner, List<Release> releases, Set<String> heldKeys, List<String> keysToRenew, int maxKeys, int pageSize) {
+record Poll(
+        String owner,
+        List<Release> releases,
+        Set<String> heldKeys,
+        List<String> keysToRenew,
+        int maxKeys,
+        int pageSize) {
 
     /** Other instances may claim a key this long after it was claimed or renewed. */
     static final Duration LEASE = Duration.ofSeconds(10);

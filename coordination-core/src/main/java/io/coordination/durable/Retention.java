@@ -95,7 +95,10 @@ final class Retention {
             }
         }
         return new Changes(
-                handledUpTo > progress.start() ? List.of(progress.cursor(Kind.START).withPosition(handledUpTo)) : List.of(), evicted);
+                handledUpTo > progress.start()
+                        ? List.of(progress.cursor(Kind.START).withPosition(handledUpTo))
+                        : List.of(),
+                evicted);
     }
 
     /** Removes a listener. If it was the last one, its backlog is not kept for a future listener. */
@@ -106,12 +109,16 @@ final class Retention {
                         && cursor.listener().equals(listener))
                 .toList();
         boolean isLast = !cursorsToDelete.isEmpty() && cursorsToDelete.containsAll(progress.listeners());
-        return new Changes(isLast ? List.of(progress.cursor(Kind.START).withPosition(progress.head())) : List.of(), cursorsToDelete);
+        return new Changes(
+                isLast ? List.of(progress.cursor(Kind.START).withPosition(progress.head())) : List.of(),
+                cursorsToDelete);
     }
 
     static void requireStopped(TopicProgress progress, String listener) {
-        List<String> nodes =
-                progress.findRunningInstances(listener).stream().map(Cursor::node).sorted().toList();
+        List<String> nodes = progress.findRunningInstances(listener).stream()
+                .map(Cursor::node)
+                .sorted()
+                .toList();
         if (!nodes.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener + "\" of the topic \"" + progress.topic()
                     + "\" cannot be retired, because it is running on " + LogText.of(nodes.toString())

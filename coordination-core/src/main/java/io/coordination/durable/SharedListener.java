@@ -83,7 +83,10 @@ final class SharedListener<T> implements LogListener {
     private long dispatchPendingWork(long now) {
         for (Call call = dispatcher.nextCall(now); call != null; call = dispatcher.nextCall(now)) {
             Call next = call;
-            submit(context.handlerExecutor(), () -> run(next), rejectedAt -> dispatcher.onCallEnded(next, Outcome.UNAVAILABLE, rejectedAt));
+            submit(
+                    context.handlerExecutor(),
+                    () -> run(next),
+                    rejectedAt -> dispatcher.onCallEnded(next, Outcome.UNAVAILABLE, rejectedAt));
         }
         Poll poll = dispatcher.nextPoll(now);
         if (poll != null) {

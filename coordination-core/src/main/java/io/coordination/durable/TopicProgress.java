@@ -93,7 +93,8 @@ public record TopicProgress(
         long handled = head();
         for (Cursor listener : listeners()) {
             for (Cursor instance : findRunningInstances(listener.listener())) {
-                handled = Math.min(handled, instance.kind() == Kind.READER ? instance.position() : handledPosition(listener));
+                handled = Math.min(
+                        handled, instance.kind() == Kind.READER ? instance.position() : handledPosition(listener));
             }
         }
         return handled;

@@ -152,7 +152,11 @@ final class ElectionWire {
                     throw malformed("a candidate has no process id");
                 }
                 candidates.add(new Candidate(
-                        process, requireValidPriority(signed()), number(MAX_NUMBER), Instant.ofEpochMilli(signed()), load()));
+                        process,
+                        requireValidPriority(signed()),
+                        number(MAX_NUMBER),
+                        Instant.ofEpochMilli(signed()),
+                        load()));
             }
             return candidates;
         }

@@ -224,7 +224,8 @@ final class GroupMember implements ElectionEffects {
         Channel channel = participant.channel();
         if (channel != null) {
             ElectionWire.Envelope envelope = new ElectionWire.Envelope(group, message);
-            stepper.afterwards(() -> channel.send(to.nodeId(), Lane.CONTROL, ELECTION_DESTINATION, ElectionWire.write(envelope)));
+            stepper.afterwards(
+                    () -> channel.send(to.nodeId(), Lane.CONTROL, ELECTION_DESTINATION, ElectionWire.write(envelope)));
         }
     }
 
@@ -234,7 +235,8 @@ final class GroupMember implements ElectionEffects {
         lock.acquire(
                 participant.locks(),
                 Resource.of("election", group),
-                createLockOptions(LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
+                createLockOptions(
+                        LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
                 (acquired, now) ->
                         election.at(now).onLockAcquired(acquired.token().value()),
                 now -> election.at(now).onLockLost());

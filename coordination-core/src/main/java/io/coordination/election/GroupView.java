@@ -272,7 +272,8 @@ final class GroupView {
      */
     void sendStatus(ProcessId to, @Nullable Integer localPriority, long now) {
         ProcessId currentLeader = leader();
-        boolean canReachLeader = currentLeader != null && (currentLeader.equals(self) || linked.containsKey(currentLeader));
+        boolean canReachLeader =
+                currentLeader != null && (currentLeader.equals(self) || linked.containsKey(currentLeader));
         long age = self.equals(leader) ? 0 : (now - lastSeenAt) / NANOS_PER_MILLI;
         effects.send(to, new LeaderReport(localPriority, canReachLeader, currentLeader, term, age));
     }

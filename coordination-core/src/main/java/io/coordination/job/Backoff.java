@@ -27,7 +27,8 @@ final class Backoff {
     /** Starts a pause that is twice as long as the previous one. */
     void pause(Instant nextTick, ClockReading now) {
         pauseUntil(nextTick, now);
-        endsAt = Math.min(endsAt, now.nanos() + Math.min(maxPauseNanos, INITIAL_PAUSE_NANOS << Math.min(pauseCount++, 16)));
+        endsAt = Math.min(
+                endsAt, now.nanos() + Math.min(maxPauseNanos, INITIAL_PAUSE_NANOS << Math.min(pauseCount++, 16)));
     }
 
     void pauseUntil(Instant nextTick, ClockReading now) {

@@ -37,6 +37,11 @@ record Claim(
 
     JobRun toJobRun(Instant until, JobRun.Outcome outcome, @Nullable String failure) {
         return new JobRun(
-                tick, instance, startedAt, Duration.between(startedAt, ClockReading.later(startedAt, until)), outcome, failure);
+                tick,
+                instance,
+                startedAt,
+                Duration.between(startedAt, ClockReading.later(startedAt, until)),
+                outcome,
+                failure);
     }
 }

@@ -72,8 +72,8 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         Registration registration = worker.withLock(now -> {
             JobStateMachine stateMachine = worker.jobs.computeIfAbsent(
                     job, name -> new JobStateMachine(name, settings, ownerIdGenerator.get(), instance));
-            Timetable.Entry entry =
-                    stateMachine.timetable.add(schedule, now.nanos() + initialDelay.toNanos(), () -> fire(stateMachine, dispatcher));
+            Timetable.Entry entry = stateMachine.timetable.add(
+                    schedule, now.nanos() + initialDelay.toNanos(), () -> fire(stateMachine, dispatcher));
             stateMachine.refresh(now);
             return () -> worker.update(cancelTime -> stateMachine.timetable.remove(entry));
         });
@@ -165,7 +165,8 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
                 names.isEmpty() ? Map.of() : worker.store().read(names).rows();
         return worker.withLock(now -> names.stream()
                 .flatMap(job -> find(job).stream())
-                .map(stateMachine -> stateMachine.status(JobFormat.state(stateMachine.name, rows.get(stateMachine.name)), now))
+                .map(stateMachine ->
+                        stateMachine.status(JobFormat.state(stateMachine.name, rows.get(stateMachine.name)), now))
                 .toList());
     }
 

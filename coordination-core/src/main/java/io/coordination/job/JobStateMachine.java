@@ -227,7 +227,10 @@ final class JobStateMachine {
         view.assumeState(
                 runningClaim == null
                         ? knownState
-                        : knownState.withRunEnded(runningClaim, runningClaim.toJobRun(runningClaim.startedAt(), Outcome.SKIPPED, null), settings));
+                        : knownState.withRunEnded(
+                                runningClaim,
+                                runningClaim.toJobRun(runningClaim.startedAt(), Outcome.SKIPPED, null),
+                                settings));
         long retryAt = nextStepAt;
         Effect dispatch = dispatchIfDue(view.state(), now);
         nextStepAt = Math.min(nextStepAt, retryAt);
@@ -271,7 +274,8 @@ final class JobStateMachine {
             return null;
         }
         phase = Phase.CLAIMING;
-        Claim claim = new Claim(owner, ++claimCount, dueTick.schedule(), dueTick.tick(), instance, now.time(), hold.maximum());
+        Claim claim = new Claim(
+                owner, ++claimCount, dueTick.schedule(), dueTick.tick(), instance, now.time(), hold.maximum());
         localRun = new LocalRun(claim, settings, hold, now);
         return view.createChange(view.state().withRunning(claim), "", now);
     }
@@ -330,7 +334,10 @@ final class JobStateMachine {
     /** Ends the call without a claim, although a tick is due. */
     void decline(JobCallResult reason, ClockReading now) {
         if (requestedAt != null) {
-            log.warn("The requested run of the job {} was not started, because this instance does not currently" + " run that job.", name);
+            log.warn(
+                    "The requested run of the job {} was not started, because this instance does not currently"
+                            + " run that job.",
+                    name);
             requestedAt = null;
         }
         timetable.markMissedUntil(now.time());
@@ -403,7 +410,8 @@ final class JobStateMachine {
 
     JobStatus status(JobState state, ClockReading now) {
         DueTick dueTick = dueTick(state, now);
-        Instant next = dueTick == null ? timetable.next(state, now) : dueTick.tick().time();
+        Instant next =
+                dueTick == null ? timetable.next(state, now) : dueTick.tick().time();
         return new JobStatus(
                 name,
                 timetable.descriptions(),

@@ -35,8 +35,9 @@ final class JobView {
      */
     void onRead(@Nullable Row row, ClockReading now) {
         long storedVersion = row == null ? 0 : row.version();
-        unchangedNanos =
-                isReachable && storedVersion == version ? unchangedNanos + Math.min(now.nanos() - readAt, leaseNanos / 2) : 0;
+        unchangedNanos = isReachable && storedVersion == version
+                ? unchangedNanos + Math.min(now.nanos() - readAt, leaseNanos / 2)
+                : 0;
         readAt = now.nanos();
         isReachable = true;
         version = storedVersion;

@@ -125,8 +125,8 @@ final class JobWorker {
         List<Runnable> callbacks = new ArrayList<>();
         try {
             List<DueJob> dueJobs = withLock(this::dueJobs);
-            List<DueJob> unread = withLock(
-                    now -> dueJobs.stream().filter(dueJob -> dueJob.job.needsRead()).toList());
+            List<DueJob> unread = withLock(now ->
+                    dueJobs.stream().filter(dueJob -> dueJob.job.needsRead()).toList());
             if (unread.isEmpty() || read(unread, dueJobs, callbacks)) {
                 Map<DueJob, Change> changes = withLock(now -> step(dueJobs, callbacks, now));
                 runAll(callbacks);
@@ -154,7 +154,8 @@ final class JobWorker {
             jobs.values().forEach(job -> job.refresh(now));
         }
         // Each instance processes its jobs in its own random order, to reduce contention for the same job
-        return activeJobs().filter(job -> job.nextStepAt() <= now.nanos())
+        return activeJobs()
+                .filter(job -> job.nextStepAt() <= now.nanos())
                 .sorted(Comparator.comparing(job -> job.owner))
                 .map(job -> new DueJob(job, job.claimCount()))
                 .toList();

@@ -27,7 +27,9 @@ final class StoreClock {
      */
     void update(Instant storeTime, long sentAt, long receivedAt) {
         Instant earliest = storeTime.minusNanos(receivedAt);
-        origin = isSynchronized ? ClockReading.earlier(ClockReading.later(origin, earliest), storeTime.minusNanos(sentAt)) : earliest;
+        origin = isSynchronized
+                ? ClockReading.earlier(ClockReading.later(origin, earliest), storeTime.minusNanos(sentAt))
+                : earliest;
         isSynchronized = true;
     }
 

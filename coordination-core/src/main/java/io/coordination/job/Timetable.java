@@ -110,7 +110,8 @@ final class Timetable {
                 : ClockReading.later(missedUntil, state.running().tick().time());
         return entries.stream()
                 .filter(entry -> catchUp == 0 && entry.schedule instanceof Cron)
-                .map(entry -> ticks(entry, state, now).firstAfter(ClockReading.later(after, now.timeAt(entry.startsAt))))
+                .map(entry ->
+                        ticks(entry, state, now).firstAfter(ClockReading.later(after, now.timeAt(entry.startsAt))))
                 .reduce(Instant.MAX, ClockReading::earlier);
     }
 
@@ -153,7 +154,8 @@ final class Timetable {
     DueTick dueTick(JobState state, ClockReading now) {
         return entries.stream()
                 .filter(entry -> entry.startsAt <= now.nanos())
-                .flatMap(entry -> Stream.ofNullable(dueTick(entry, state, now)).map(tick -> new DueTick(entry.id, tick)))
+                .flatMap(
+                        entry -> Stream.ofNullable(dueTick(entry, state, now)).map(tick -> new DueTick(entry.id, tick)))
                 .min(Comparator.comparing(dueTick -> dueTick.tick.time()))
                 .orElse(null);
     }
@@ -192,7 +194,8 @@ final class Timetable {
             TickSequence ticks = ticks(entry, state, now);
             Instant entryNext = ticks.firstAfter(now.time());
             if (entry.startsAt > now.nanos()) {
-                entryNext = ClockReading.later(ticks.first(), now.timeAt(entry.startsAt).plusMillis(1));
+                entryNext = ClockReading.later(
+                        ticks.first(), now.timeAt(entry.startsAt).plusMillis(1));
             } else if (entry.schedule instanceof FixedDelay delay
                     && !ticks.first().isAfter(now.time())) {
                 entryNext = now.time().plus(delay.delay());

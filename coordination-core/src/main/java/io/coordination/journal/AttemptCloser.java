@@ -36,7 +36,8 @@ final class AttemptCloser {
     private final Owner owner;
     private final LateStepRecorder lateSteps;
     private final Runnable recoveryTrigger;
-    private final BlockingQueue<SuccessfulAttempt> successfulAttempts = new LinkedBlockingQueue<>(MAX_PENDING_SUCCESSES);
+    private final BlockingQueue<SuccessfulAttempt> successfulAttempts =
+            new LinkedBlockingQueue<>(MAX_PENDING_SUCCESSES);
     private final Queue<Runnable> pendingRetries = new ConcurrentLinkedQueue<>();
     private final SerialTask writeTask;
     private final SerialTask retryTask;
@@ -82,7 +83,8 @@ final class AttemptCloser {
             }
             if (attempt.queryState(Attempt::isTakenOver)) {
                 log.warn(
-                        "The operation {} will be rolled back although its caller's transaction was" + " committed, because an instance had already taken it over for recovery.",
+                        "The operation {} will be rolled back although its caller's transaction was"
+                                + " committed, because an instance had already taken it over for recovery.",
                         attempt.operationId());
             }
         }

@@ -44,7 +44,8 @@ final class AttemptLocks {
             if (enclosing.state() != LeaseState.RELEASED
                     && !lock.name().equals(LEADER_LOCK_NAME)
                     && locks.add(lock)
-                    && retainedLeases.stream().noneMatch(lease -> lease.resource().equals(lock))) {
+                    && retainedLeases.stream()
+                            .noneMatch(lease -> lease.resource().equals(lock))) {
                 retainedLeases.add(enclosing.reenter());
             }
         }

@@ -62,7 +62,8 @@ record DuplicateHandler(
                         "The operation " + call.id() + " was cancelled while it waited for an earlier call.");
             }
             StoredAttempt earlierAttempt = components.context().readAttempt(Intent.attemptIdOf(earlierStepId));
-            StoredAttempt.DuplicateOutcome outcome = earlierAttempt.duplicateOutcome(earlierStepId, intent.fingerprint());
+            StoredAttempt.DuplicateOutcome outcome =
+                    earlierAttempt.duplicateOutcome(earlierStepId, intent.fingerprint());
             if (outcome == StoredAttempt.DuplicateOutcome.FREE) {
                 return null;
             }

@@ -49,7 +49,8 @@ final class DurableCall implements JournaledInterceptor {
                 : resolveOutermostInterceptor(call.outermost(), components);
     }
 
-    private static OutermostInterceptor resolveOutermostInterceptor(InterceptedCall root, JournalComponents components) {
+    private static OutermostInterceptor resolveOutermostInterceptor(
+            InterceptedCall root, JournalComponents components) {
         OperationInterceptor existing = root.interceptor();
         if (existing == null) {
             OutermostInterceptor created = new OutermostInterceptor(root, result -> "", components);
@@ -232,7 +233,8 @@ final class DurableCall implements JournaledInterceptor {
                 intent(),
                 (running, problem) -> components
                         .owner()
-                        .reportHangingRollback(attempt().rootId(), components.owner().runningProgress(), problem));
+                        .reportHangingRollback(
+                                attempt().rootId(), components.owner().runningProgress(), problem));
         try {
             attempt().locks.runWithLocks(() -> {
                 rollback.undo(context);

@@ -26,7 +26,9 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
     private final JournalComponents components;
 
     DurableOperation(
-            DurableDefinition definition, Function<A, List<@Nullable Object>> toArguments, JournalComponents components) {
+            DurableDefinition definition,
+            Function<A, List<@Nullable Object>> toArguments,
+            JournalComponents components) {
         this.definition = definition;
         this.toArguments = toArguments;
         this.components = components;

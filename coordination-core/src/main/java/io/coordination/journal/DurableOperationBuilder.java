@@ -45,8 +45,9 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
 
     /** Sets the names under which earlier versions of the application stored this operation. */
     public DurableOperationBuilder<A, R> formerNames(String... names) {
-        formerNames =
-                Arrays.stream(names).map(DurableOperationBuilder::requireValidName).toList();
+        formerNames = Arrays.stream(names)
+                .map(DurableOperationBuilder::requireValidName)
+                .toList();
         return this;
     }
 

@@ -57,7 +57,9 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
                 if (unfinished == null) {
                     result.complete(true);
                 } else {
-                    refuse(result, Takeover.unfinishedError(lockDescription, unfinished.operationId(), unfinished.problem()));
+                    refuse(
+                            result,
+                            Takeover.unfinishedError(lockDescription, unfinished.operationId(), unfinished.problem()));
                 }
             } catch (LeaseLostException | CancellationException ex) {
                 result.completeExceptionally(ex);

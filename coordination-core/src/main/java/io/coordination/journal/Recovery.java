@@ -96,8 +96,8 @@ final class Recovery {
      */
     boolean hasCurrentStatistics() {
         Long updatedAt = statisticsUpdatedAtNanos;
-        long maxAge =
-                Math.max(STATISTICS_MAX_AGE.toNanos(), context.settings().lease().toNanos());
+        long maxAge = Math.max(
+                STATISTICS_MAX_AGE.toNanos(), context.settings().lease().toNanos());
         return updatedAt != null && context.time().nanos() - updatedAt <= maxAge;
     }
 

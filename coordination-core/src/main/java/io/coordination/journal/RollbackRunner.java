@@ -122,7 +122,8 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
         return failure == null ? "" : problem(intent.name(), failure);
     }
 
-    private static RollbackContext createRollbackContext(UndoableStep undoable, Map<Resource, Lease> heldLeases, int tries) {
+    private static RollbackContext createRollbackContext(
+            UndoableStep undoable, Map<Resource, Lease> heldLeases, int tries) {
         StoredStep step = undoable.step();
         Intent intent = step.intent();
         End end = step.end();

@@ -53,7 +53,9 @@ final class RollbackWatchdog implements AutoCloseable {
         long previousAttemptCount = lastAttemptCount;
         lastAttemptCount = owner.startedAttemptCount();
         // As long as new operations are starting, connections are still being released
-        if (lastAttemptCount == previousAttemptCount && !owner.waitersInTransactions.isEmpty() && isWaitingForConnection()) {
+        if (lastAttemptCount == previousAttemptCount
+                && !owner.waitersInTransactions.isEmpty()
+                && isWaitingForConnection()) {
             String reason =
                     "This caller waited within a transaction, while the rollback of " + LogText.of(step.operationId())
                             + " waited for a connection of the exhausted pool. Try again, and take the lock before the transaction.";

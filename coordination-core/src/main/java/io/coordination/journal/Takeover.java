@@ -104,7 +104,8 @@ final class Takeover {
      * @param ownAttempts the attempts of the current holder, which are skipped
      */
     @Nullable
-    UnfinishedAttempt undoOpenAttempts(Map<Resource, Lease> heldLeases, Set<String> ownAttempts) throws InterruptedException {
+    UnfinishedAttempt undoOpenAttempts(Map<Resource, Lease> heldLeases, Set<String> ownAttempts)
+            throws InterruptedException {
         for (String id : attemptsHoldingLocks(heldLeases.keySet(), ownAttempts)) {
             boolean isInactive = owner.awaitInactive(id, HOLDER_TIMEOUT);
             StoredAttempt attempt = context.readAttempt(id);
@@ -125,7 +126,8 @@ final class Takeover {
                 .toList();
     }
 
-    private String undoForLockHolder(StoredAttempt attempt, Map<Resource, Lease> heldLeases) throws InterruptedException {
+    private String undoForLockHolder(StoredAttempt attempt, Map<Resource, Lease> heldLeases)
+            throws InterruptedException {
         String problem = closeWithoutRollback(attempt);
         if (problem != null) {
             return problem;
@@ -200,7 +202,10 @@ final class Takeover {
                 return BUSY_MESSAGE;
             }
             String failure = rollbackRunner.run(
-                    step, heldLeases, claim.tries(), timeoutProblem -> owner.reportHangingRollback(rootId, claim, timeoutProblem));
+                    step,
+                    heldLeases,
+                    claim.tries(),
+                    timeoutProblem -> owner.reportHangingRollback(rootId, claim, timeoutProblem));
             if (failure.isEmpty() && steps.size() > 1) {
                 journal.write(List.of(new Change(step.step().intent(), Change.Kind.UNDONE)));
             }
@@ -252,7 +257,8 @@ final class Takeover {
     }
 
     /** Acquires the missing leases. Returns false if one is not available. */
-    private boolean acquire(Set<Resource> locks, Map<Resource, Lease> heldLeases, Duration lockTimeout) throws InterruptedException {
+    private boolean acquire(Set<Resource> locks, Map<Resource, Lease> heldLeases, Duration lockTimeout)
+            throws InterruptedException {
         DistributedLockManager manager = context.locks().get();
         isAcquiring.set(true);
         try {

@@ -88,8 +88,8 @@ final class BlockedHolders implements LongWaits {
         long deadline = waiter.startedAt.micros() + waiter.options.waitNanos() / 1000;
         List<Runnable> refusals = new ArrayList<>();
         BlockedThread added = withLock(() -> {
-            BlockedThread blocked =
-                    new BlockedThread(new Wait(waiter.holder, nextWaitNumber++, deadline, wanted), waiter, refusalCallback);
+            BlockedThread blocked = new BlockedThread(
+                    new Wait(waiter.holder, nextWaitNumber++, deadline, wanted), waiter, refusalCallback);
             byThread.put(blocked.thread, blocked);
             shortWaits.put(blocked.wait, blocked);
             breakDeadlocks(List.of(blocked.wait), this::findHoldsInFrames, 1, refusals);
@@ -186,7 +186,9 @@ final class BlockedHolders implements LongWaits {
      */
     private Runnable removeVictim(Deadlock deadlock) {
         BlockedThread victim = shortWaits.getOrDefault(deadlock.victim(), longWaits.get(deadlock.victim()));
-        return victim != null && remove(victim) ? () -> victim.refusalCallback.accept(Refusal.deadlocked(deadlock)) : () -> {};
+        return victim != null && remove(victim)
+                ? () -> victim.refusalCallback.accept(Refusal.deadlocked(deadlock))
+                : () -> {};
     }
 
     private boolean remove(BlockedThread blocked) {

@@ -71,7 +71,10 @@ public record Deadlock(Wait victim, List<Hold> holds) {
     /** Returns a human-readable description, which is truncated for a long cycle. */
     @Override
     public String toString() {
-        String shown = holds.stream().limit(MAX_DISPLAYED_HOLDS).map(Hold::toString).collect(Collectors.joining("; "));
-        return holds.size() > MAX_DISPLAYED_HOLDS ? shown + "; and " + (holds.size() - MAX_DISPLAYED_HOLDS) + " more" : shown;
+        String shown =
+                holds.stream().limit(MAX_DISPLAYED_HOLDS).map(Hold::toString).collect(Collectors.joining("; "));
+        return holds.size() > MAX_DISPLAYED_HOLDS
+                ? shown + "; and " + (holds.size() - MAX_DISPLAYED_HOLDS) + " more"
+                : shown;
     }
 }

@@ -108,7 +108,8 @@ final class EffectRunner {
 
     private void onRenewResponse(LeaseRequest request, RenewAnswer response) {
         log.trace("Store response to renewal {}: {}", request, response);
-        stripeResolver.apply(request.resource())
+        stripeResolver
+                .apply(request.resource())
                 .stepIfPresent(request.resource(), (lock, now) -> lock.onRenewResponse(request, response, now));
     }
 
@@ -122,7 +123,9 @@ final class EffectRunner {
 
     private void onReleaseResponse(Resource resource, Ticket ticket, ReleaseAnswer response) {
         log.trace("Store response to release of {}: {}", ticket, response);
-        stripeResolver.apply(resource).stepIfPresent(resource, (lock, now) -> lock.onReleaseResponse(ticket, response, now));
+        stripeResolver
+                .apply(resource)
+                .stepIfPresent(resource, (lock, now) -> lock.onReleaseResponse(ticket, response, now));
     }
 
     // ---- waiters
@@ -139,7 +142,10 @@ final class EffectRunner {
         }
         if (!observers.isEmpty()) {
             observers.tell(observer -> observer.acquired(
-                    waiter.resource, grant.token(), elapsedBetween(waiter.startedAt, grant.grantedAt), waiter.isReported));
+                    waiter.resource,
+                    grant.token(),
+                    elapsedBetween(waiter.startedAt, grant.grantedAt),
+                    waiter.isReported));
         }
         waiter.complete(grant);
     }

@@ -42,7 +42,7 @@ final class GroupAcquisition {
         this.onLoss = onLoss;
         this.startedAt = time.nanos();
         this.waitNanos = locks.waitAtMost().toNanos();
-        this.interruptsWhenLost = locks.interruptsWhenLost();
+        this.interruptsWhenLost = locks.shouldInterruptOnLoss();
         this.remainingNanos = waitNanos;
     }
 
@@ -126,12 +126,15 @@ final class GroupAcquisition {
      * as unavailable; otherwise the caller might proceed without its locks even though the store works.
      */
     LockNotAcquiredException translateFailure(LockNotAcquiredException notAcquired) {
-        if (isStoreFailure(notAcquired) && notAcquired.getCause() instanceof TimeoutException && remainingNanos < waitNanos / 2) {
+        if (isStoreFailure(notAcquired)
+                && notAcquired.getCause() instanceof TimeoutException
+                && remainingNanos < waitNanos / 2) {
             Refusal busy = Refusal.busy(null)
                     .withBottleneck("The preceding locks in the same call (" + acquired.size() + " of "
                             + locks.resources().size()
                             + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
-            return new LockNotAcquiredException(notAcquired.resource(), busy, Duration.ofNanos(time.nanos() - startedAt));
+            return new LockNotAcquiredException(
+                    notAcquired.resource(), busy, Duration.ofNanos(time.nanos() - startedAt));
         }
         return notAcquired;
     }

@@ -32,8 +32,8 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
         if (guard == null || waiter.isDone() || !guard.isGuarded(waiter.resource.name())) {
             return waiter.get();
         }
-        Runnable endWait =
-                guard.onWaitStarted(reason -> refusalCallback.accept(waiter, Refusal.busy(null).withBottleneck(reason)));
+        Runnable endWait = guard.onWaitStarted(
+                reason -> refusalCallback.accept(waiter, Refusal.busy(null).withBottleneck(reason)));
         try {
             return waiter.get();
         } finally {

@@ -125,7 +125,8 @@ final class LocalRecord {
                 return true;
             }
             if (now.nanos()
-                    < Math.min(freeSince + RESERVATION_TIMEOUT, queue.firstEntry().getValue())) {
+                    < Math.min(
+                            freeSince + RESERVATION_TIMEOUT, queue.firstEntry().getValue())) {
                 return false;
             }
             queue.remove(first);

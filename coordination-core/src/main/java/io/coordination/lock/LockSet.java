@@ -81,7 +81,7 @@ public final class LockSet {
     }
 
     /** {@return whether any of the locks has {@link OnLost#INTERRUPT}} */
-    public boolean interruptsWhenLost() {
+    public boolean shouldInterruptOnLoss() {
         return options.stream().anyMatch(lockOptions -> lockOptions.onLost() == OnLost.INTERRUPT);
     }
 

@@ -40,10 +40,7 @@ record LockStatusReader(
         List<Acquisition> found = new ArrayList<>();
         long now = time.nanos();
         Function<Waiter, Acquisition> waiting = waiter -> new Acquisition(
-                waiter.holder,
-                waiter.thread,
-                false,
-                Duration.ofNanos(Math.max(0, now - waiter.startedAt.nanos())));
+                waiter.holder, waiter.thread, false, Duration.ofNanos(Math.max(0, now - waiter.startedAt.nanos())));
         Object unused = stripes.apply(resource).read(resource, lock -> {
             Grant grant = lock.held();
             if (grant != null && !grant.hasEnded() && maximum > 0) {

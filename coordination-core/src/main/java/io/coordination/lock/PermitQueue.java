@@ -303,7 +303,9 @@ final class PermitQueue {
         }
         Waiter first = callers.queue.element();
         int limit = first.options.permits();
-        for (int number = requestedPermits.nextClearBit(0); number < limit; number = requestedPermits.nextClearBit(number)) {
+        for (int number = requestedPermits.nextClearBit(0);
+                number < limit;
+                number = requestedPermits.nextClearBit(number)) {
             Placeholder placeholder = new Placeholder(new Permit(lock, number, limit), first, now);
             requestedPermits.set(number);
             placeholders.put(placeholder, false);

@@ -178,7 +178,8 @@ final class PermitQueues {
 
         @Override
         public void adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter caller) {
-            handOverTo(caller, request.resource(), (permit, holder, now) -> permit.adopt(request, granted, holder, now));
+            handOverTo(
+                    caller, request.resource(), (permit, holder, now) -> permit.adopt(request, granted, holder, now));
         }
 
         @Override
@@ -213,7 +214,8 @@ final class PermitQueues {
 
         @Override
         public void join(Placeholder placeholder) {
-            placeholder.firstResponse.thenRun(() -> step((unusedQueue, now) -> queue.onPlaceholderResponse(placeholder)));
+            placeholder.firstResponse.thenRun(
+                    () -> step((unusedQueue, now) -> queue.onPlaceholderResponse(placeholder)));
             placeholder.thenAccept(
                     outcome -> step((unusedQueue, now) -> queue.onPlaceholderEnded(placeholder, outcome, now)));
             stepper.afterwards(() -> {

@@ -36,7 +36,10 @@ record Refusal(
     String toMessage(Resource resource, Duration waited) {
         String notAcquired = "The lock " + resource + " was not acquired";
         if (deadlock != null) {
-            return notAcquired + " because of a deadlock: " + deadlock + ". This caller was refused so that the others can proceed." + " Take the locks in one call (repeat @WithLock, or use runAll), or in the same order" + " everywhere.";
+            return notAcquired + " because of a deadlock: " + deadlock
+                    + ". This caller was refused so that the others can proceed."
+                    + " Take the locks in one call (repeat @WithLock, or use runAll), or in the same order"
+                    + " everywhere.";
         }
         if (bottleneck != null) {
             return notAcquired + " within " + waited.toMillis() + " ms, and nothing is held. " + bottleneck;

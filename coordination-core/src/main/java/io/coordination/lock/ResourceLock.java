@@ -285,7 +285,9 @@ final class ResourceLock {
      * immediately if neither is pending.
      */
     CompletableFuture<Boolean> confirmation(Grant endedGrant) {
-        return grant == endedGrant ? MinimumHolds.confirmation(endedGrant) : releases.confirmation(endedGrant.tenure.ticket);
+        return grant == endedGrant
+                ? MinimumHolds.confirmation(endedGrant)
+                : releases.confirmation(endedGrant.tenure.ticket);
     }
 
     /** Returns the reason why the waiters have no grant, or null if the store has not responded yet. */

@@ -32,7 +32,7 @@ public final class SharedWakeUps implements WakeUps {
     private enum Reach {
         SOME,
         ALL,
-        OUTSIDERS_TOO
+        PUBLIC
     }
 
     private final String localProcess;
@@ -69,7 +69,7 @@ public final class SharedWakeUps implements WakeUps {
      * accepts several messages in one call.
      */
     public static SharedWakeUps exposed(ProcessId localProcess, Consumer<List<String>> transport) {
-        return new SharedWakeUps(localProcess, transport, Reach.OUTSIDERS_TOO);
+        return new SharedWakeUps(localProcess, transport, Reach.PUBLIC);
     }
 
     public static SharedWakeUps over(Channel channel, ProcessId localProcess) {
@@ -91,7 +91,7 @@ public final class SharedWakeUps implements WakeUps {
      * {@link #free} and {@link #wanted} never encrypt.
      */
     public boolean isExposed() {
-        return reach == Reach.OUTSIDERS_TOO;
+        return reach == Reach.PUBLIC;
     }
 
     /**

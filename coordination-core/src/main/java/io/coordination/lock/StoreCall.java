@@ -52,7 +52,11 @@ final class StoreCall {
     }
 
     private StoreCall(
-            Kind kind, Resource resource, Ticket ticket, @Nullable LeaseRequest request, Consumer<Object> responseHandler) {
+            Kind kind,
+            Resource resource,
+            Ticket ticket,
+            @Nullable LeaseRequest request,
+            Consumer<Object> responseHandler) {
         this.kind = kind;
         this.resource = resource;
         this.ticket = ticket;
@@ -79,7 +83,8 @@ final class StoreCall {
     }
 
     static StoreCall release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> responseHandler) {
-        return new StoreCall(Kind.RELEASE, resource, ticket, null, answer -> responseHandler.accept((ReleaseAnswer) answer));
+        return new StoreCall(
+                Kind.RELEASE, resource, ticket, null, answer -> responseHandler.accept((ReleaseAnswer) answer));
     }
 
     static Object createUnknownAnswer(Kind kind, Throwable cause) {

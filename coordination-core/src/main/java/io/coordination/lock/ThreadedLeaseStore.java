@@ -135,7 +135,8 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
             return null;
         }
         try {
-            return checkExecutor.submit(() -> Optional.ofNullable(store.warning()))
+            return checkExecutor
+                    .submit(() -> Optional.ofNullable(store.warning()))
                     .get(timeout.toNanos(), TimeUnit.NANOSECONDS)
                     .orElse(null);
         } catch (ExecutionException failed) {

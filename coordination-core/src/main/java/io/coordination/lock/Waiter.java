@@ -46,7 +46,12 @@ class Waiter extends CompletableFuture<WaitOutcome> {
     }
 
     private Waiter(
-            Resource resource, Resource requested, LockOptions options, Holder holder, Ticket ticket, Moment startedAt) {
+            Resource resource,
+            Resource requested,
+            LockOptions options,
+            Holder holder,
+            Ticket ticket,
+            Moment startedAt) {
         this.resource = resource;
         this.requested = requested;
         this.options = options;

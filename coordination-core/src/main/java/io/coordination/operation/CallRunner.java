@@ -183,7 +183,9 @@ final class CallRunner {
             } catch (RuntimeException | Error callbackFailure) {
                 return onBodyExit(attempt, true, null, callbackFailure);
             }
-            return hasOtherSideArrived.getAndSet(true) ? onStageCompleted(attempt, Objects.requireNonNull(end.get())) : null;
+            return hasOtherSideArrived.getAndSet(true)
+                    ? onStageCompleted(attempt, Objects.requireNonNull(end.get()))
+                    : null;
         }
 
         /** Called on the thread that completed the stage, which must not be blocked by an interceptor. */
@@ -262,7 +264,8 @@ final class CallRunner {
                 }
                 awaitNested(call);
             }
-            return report((now, effects) -> lifecycle.onRollbackExited(call, target, invocation.thrown, invocation.hasStarted, now, effects));
+            return report((now, effects) ->
+                    lifecycle.onRollbackExited(call, target, invocation.thrown, invocation.hasStarted, now, effects));
         }
 
         /**

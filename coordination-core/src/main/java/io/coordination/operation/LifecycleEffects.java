@@ -20,7 +20,7 @@ interface LifecycleEffects {
     void stopRollback(Turn turn);
 
     /** Called when the body or the rollback was signaled to stop, but has not returned. */
-    void abandoned(Turn turn, Moment now);
+    void onAbandoned(Turn turn, Moment now);
 
     /** Called when the body has returned, but the caller's transaction has not completed. */
     void onAwaitingTransaction(Turn turn);

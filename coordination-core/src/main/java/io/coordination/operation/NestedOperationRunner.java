@@ -22,7 +22,9 @@ record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, Tu
             Admission admission = stepLock.runStep((now, effects) -> {
                 requireOuterRunning(call, outer);
                 OperationCall<?> joined = submitter.joinTarget(call);
-                return joined == null ? stepLock.lifecycle.startNested(call, outer, now, effects) : new Admission.Joined(joined);
+                return joined == null
+                        ? stepLock.lifecycle.startNested(call, outer, now, effects)
+                        : new Admission.Joined(joined);
             });
             if (admission instanceof Admission.Joined joined) {
                 return (OperationHandle<T>) joined.other();

@@ -126,7 +126,8 @@ final class OperationLifecycle {
      * Called when the rollback of {@code target} has returned or thrown. The target is the operation itself or one
      * nested in it.
      */
-    Step onRollbackExited(Turn turn, Turn target, @Nullable Throwable thrown, boolean ran, Moment now, LifecycleEffects effects) {
+    Step onRollbackExited(
+            Turn turn, Turn target, @Nullable Throwable thrown, boolean ran, Moment now, LifecycleEffects effects) {
         Step next = turn.requireRun().onRollbackExited(thrown, ran, now.nanos());
         boolean isRetried = next instanceof Step.Pause pause && !pause.endsEarly();
         if (target != turn && !isRetried) {
@@ -193,7 +194,7 @@ final class OperationLifecycle {
     }
 
     private void abandon(Turn turn, Moment now, LifecycleEffects effects) {
-        effects.abandoned(turn, now);
+        effects.onAbandoned(turn, now);
         OnAbandoned policy = turn.options.onAbandoned();
         if (turn.hasSlot && policy != OnAbandoned.HOLD) {
             scheduler.releaseSlot(turn);

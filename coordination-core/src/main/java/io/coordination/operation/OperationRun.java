@@ -167,7 +167,8 @@ final class OperationRun {
     private Step conclude(Reason cause, long now) {
         reason = cause;
         boolean holdsKeyOrLease = hasLease || turn.key != null || !turn.keys.isEmpty();
-        if (isInTransaction && (holdsKeyOrLease || hasRollbacks() || turn.hasNested(other -> other.awaitsTransaction))) {
+        if (isInTransaction
+                && (holdsKeyOrLease || hasRollbacks() || turn.hasNested(other -> other.awaitsTransaction))) {
             phase = Phase.TRANSACTION;
             return new Step.Nothing();
         }

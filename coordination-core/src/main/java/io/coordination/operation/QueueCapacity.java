@@ -58,9 +58,10 @@ record QueueCapacity(OperationRegistry registry, DependencyResolver dependents) 
     }
 
     private OperationRejectedException evicted(Turn victim) {
-        String message = "The operation " + victim + " was evicted from the full queue of " + registry.rules.executorName()
-                + " by an operation with a higher priority. Its body never ran."
-                + " Submit it again later, or increase the queue capacity.";
+        String message =
+                "The operation " + victim + " was evicted from the full queue of " + registry.rules.executorName()
+                        + " by an operation with a higher priority. Its body never ran."
+                        + " Submit it again later, or increase the queue capacity.";
         return new OperationRejectedException(victim.id, Reason.EVICTED, List.of(), message);
     }
 

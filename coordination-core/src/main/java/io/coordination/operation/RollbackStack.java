@@ -118,7 +118,8 @@ final class RollbackStack {
         OperationSurroundings.Surrounding surrounding = turn.surrounding;
         Operation<Boolean> retry = Operation.of("repeated-rollback", operationContext -> {
                     try (OperationSurroundings.Scope scope = surrounding.enter()) {
-                        rollback.undo(operationContext.lease().map(context::withLease).orElse(context));
+                        rollback.undo(
+                                operationContext.lease().map(context::withLease).orElse(context));
                     }
                     return true;
                 })

@@ -29,7 +29,9 @@ final class SlotShortageDetector {
         }
         isReported = now >= reportAt;
         waitingSince = nextOperation == null ? Alarm.NEVER : Math.min(waitingSince, now);
-        reportAt = nextOperation == null ? Alarm.NEVER : Math.max(waitingSince, nextOperation.submittedAt) + THRESHOLD.toNanos();
+        reportAt = nextOperation == null
+                ? Alarm.NEVER
+                : Math.max(waitingSince, nextOperation.submittedAt) + THRESHOLD.toNanos();
         return isReported;
     }
 }

@@ -121,14 +121,15 @@ final class StepEffects implements LifecycleEffects {
     }
 
     @Override
-    public void abandoned(Turn turn, Moment now) {
+    public void onAbandoned(Turn turn, Moment now) {
         OperationCall<?> call = (OperationCall<?>) turn;
         OperationStatus status = call.status(now);
         RollbackReport rollback = turn.requireRun().reportRunningRollback(now.nanos());
         RunningBody runningBody = rollback == null ? call.runningBody : call.runningRollback;
         Throwable stack = runningBody == null ? null : runningBody.stack();
         log.warn(
-                "{} {} ({}) is still running although it was cancelled {} ago; {}." + " Its execution slot is handled according to onAbandoned={}. Make it respond to {}.",
+                "{} {} ({}) is still running although it was cancelled {} ago; {}."
+                        + " Its execution slot is handled according to onAbandoned={}. Make it respond to {}.",
                 rollback == null ? "The operation" : "The rollback of",
                 turn.id,
                 call.name(),
@@ -159,9 +160,7 @@ final class StepEffects implements LifecycleEffects {
     @Override
     public void onSettled(Turn turn, OperationReport report) {
         log.debug(
-                turn.run == null ? "{} ended as {} before it started" : "{} has finished: {}",
-                turn,
-                report.outcome());
+                turn.run == null ? "{} ended as {} before it started" : "{} has finished: {}", turn, report.outcome());
         OperationCall<?> call = (OperationCall<?>) turn;
         Object result = turn.run == null ? null : turn.run.result;
         // Notify the caller again: the thread responsible may not have done so yet, and the result must complete before

@@ -55,6 +55,7 @@ final class TransactionalCaller {
      */
     boolean isRunning(String key, @Nullable Turn enclosing) {
         return runningOperations.stream()
-                .anyMatch(turn -> key.equals(turn.operation.key()) && (enclosing == null || turn.root != enclosing.root));
+                .anyMatch(
+                        turn -> key.equals(turn.operation.key()) && (enclosing == null || turn.root != enclosing.root));
     }
 }

@@ -61,7 +61,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         lifecycle = stepLock.lifecycle;
         shutDown = stepLock.shutdown;
         threads = new CallingThreadRegistry(stepLock);
-        runner = new CallRunner(stepLock, threads, scheduler, Objects.requireNonNullElse(builder.workers, onDemandExecutor));
+        runner = new CallRunner(
+                stepLock, threads, scheduler, Objects.requireNonNullElse(builder.workers, onDemandExecutor));
         lender = new TurnLender(stepLock, threads, runner);
         submitter = new OperationSubmitter(
                 this,
@@ -260,8 +261,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         stepLock.awaitAtMost(
                 defaultOptions.cancelGrace().toNanos(),
                 () -> listRunning().stream()
-                        .allMatch(
-                                turn -> callingOperation != null && turn.outermostOperation() == callingOperation.outermostOperation()));
+                        .allMatch(turn -> callingOperation != null
+                                && turn.outermostOperation() == callingOperation.outermostOperation()));
         stepLock.runStep((now, effects) -> {
             listRunning().forEach(turn -> abandon((OperationCall<?>) turn, now, effects));
             return name;

@@ -37,7 +37,8 @@ record TurnLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
      * Lends the execution slot once or waits for one progress signal, unless {@code condition} is true. The condition
      * is evaluated under the executor's lock.
      */
-    void awaitOnce(OperationCall<?> lender, Wait wait, BooleanSupplier condition, long nanos) throws InterruptedException {
+    void awaitOnce(OperationCall<?> lender, Wait wait, BooleanSupplier condition, long nanos)
+            throws InterruptedException {
         StepEffects effects = new StepEffects(stepLock.targets, false);
         OperationCall<?> borrower = lendOrWait(lender, wait, condition, nanos, effects);
         if (borrower == null) {

@@ -74,7 +74,8 @@ final class UntrackedWaitDetector {
      */
     private @Nullable OperationCall<?> awaitedOperation() {
         RunningBody body = call.runningBody;
-        boolean isWaitingUntracked = call.requireRun().isBodyRunning() && call.waits.isEmpty() && body != null && body.isIdle();
+        boolean isWaitingUntracked =
+                call.requireRun().isBodyRunning() && call.waits.isEmpty() && body != null && body.isIdle();
         return isWaitingUntracked
                 ? submitted.stream()
                         .filter(OperationCall::hasDependentStages)

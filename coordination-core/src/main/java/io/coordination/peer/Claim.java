@@ -286,8 +286,8 @@ final class Claim {
      * grants with its token base count.
      */
     private @Nullable Moment quorumStamp(@Nullable Vote candidate) {
-        List<Moment> echoes =
-                votes.grantStamps(vote -> isValidGrant(vote) && (candidate == null || candidate.tokenBase == vote.tokenBase));
+        List<Moment> echoes = votes.grantStamps(
+                vote -> isValidGrant(vote) && (candidate == null || candidate.tokenBase == vote.tokenBase));
         return echoes.size() >= quorum() ? echoes.get(quorum() - 1) : null;
     }
 

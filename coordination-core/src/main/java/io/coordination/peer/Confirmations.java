@@ -43,7 +43,8 @@ final class Confirmations {
 
     /** Called when a {@code Free} with this stamp has been sent to each voter. */
     void expectConfirmations(Resource resource, Ticket ticket, Moment stamp, Moment now) {
-        PendingRelease release = new PendingRelease(new Acquisition(resource, ticket), stamp.nanos(), now.nanos() + timeoutNanos);
+        PendingRelease release =
+                new PendingRelease(new Acquisition(resource, ticket), stamp.nanos(), now.nanos() + timeoutNanos);
         voters.forEach((name, voter) -> {
             if (!voter.isUnresponsive) {
                 release.awaited.add(name);

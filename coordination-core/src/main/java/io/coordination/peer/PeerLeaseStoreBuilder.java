@@ -130,7 +130,8 @@ public final class PeerLeaseStoreBuilder {
     public PeerLeaseStore build() {
         PeerLeaseStore store = new PeerLeaseStore(this);
         if (channel != null) {
-            channel.receive(LEASES_DESTINATION, (from, body) -> store.receive(PeerWire.decode(from, self.nodeId(), body)));
+            channel.receive(
+                    LEASES_DESTINATION, (from, body) -> store.receive(PeerWire.decode(from, self.nodeId(), body)));
         }
         return store;
     }

@@ -185,7 +185,9 @@ final class PeerNode {
 
     /** Returns a reading of the clocks, corrected for the time during which the machine was suspended. */
     Moment corrected(Moment clockReading) {
-        return suspendedNanos == 0 ? clockReading : new Moment(clockReading.nanos() + suspendedNanos, clockReading.micros());
+        return suspendedNanos == 0
+                ? clockReading
+                : new Moment(clockReading.nanos() + suspendedNanos, clockReading.micros());
     }
 
     PeerState state() {
@@ -245,7 +247,8 @@ final class PeerNode {
 
     private void checkForSuccessor(Moment now) {
         if (context.knownIncarnations().of(context.node()) > context.self().incarnation()) {
-            detectSuccessor(new ProcessId(context.node(), context.knownIncarnations().of(context.node())), now);
+            detectSuccessor(
+                    new ProcessId(context.node(), context.knownIncarnations().of(context.node())), now);
         }
     }
 

@@ -145,7 +145,11 @@ final class PendingReplies {
             return NoMajorityException.requestNotAllowed(claim.resource, reason);
         }
         return NoMajorityException.tooFewResponses(
-                claim.resource, findVoters(answered), findVoters(answered.negate()), claim.quorum(), requestSender.refusals);
+                claim.resource,
+                findVoters(answered),
+                findVoters(answered.negate()),
+                claim.quorum(),
+                requestSender.refusals);
     }
 
     private List<String> findVoters(Predicate<Vote> filter) {
@@ -165,7 +169,8 @@ final class PendingReplies {
         int blockingSize = claim.requests.context.group().blockingMinoritySize();
         for (Vote candidate : claim.votes) {
             ProcessId holder = candidate.holder;
-            if (holder != null && claim.votes.count(vote -> vote.queued && holder.equals(vote.holder)) >= blockingSize) {
+            if (holder != null
+                    && claim.votes.count(vote -> vote.queued && holder.equals(vote.holder)) >= blockingSize) {
                 return true;
             }
         }

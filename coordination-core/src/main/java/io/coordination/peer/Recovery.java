@@ -145,7 +145,8 @@ final class Recovery {
         Map<String, Long> incarnationVector = incarnationVector();
         return responses.values().stream()
                 .allMatch(response -> response.isComplete()
-                        && (response.recovering || response.coldVector != null && response.coldVector.equals(incarnationVector)));
+                        && (response.recovering
+                                || response.coldVector != null && response.coldVector.equals(incarnationVector)));
     }
 
     // ---- steps
@@ -156,7 +157,8 @@ final class Recovery {
         }
         responses.entrySet().removeIf(entry -> isSuperseded(entry.getKey(), entry.getValue()));
         // This many responses include a voter from every quorum that this voter was part of
-        if (mode != Mode.WAIT && findAdoptableResponses().size() >= context.group().blockingMinoritySize()) {
+        if (mode != Mode.WAIT
+                && findAdoptableResponses().size() >= context.group().blockingMinoritySize()) {
             recovered = true;
         } else if (isColdStart(now)) {
             recovered = true;

@@ -201,7 +201,8 @@ public final class PeerJobStore implements JobStore {
     private Voters currentVoters() {
         // Check both before and after listing the members, so that a link that opens or closes in between does not
         // appear outdated
-        Set<String> receivers = group.voters().stream().filter(this::hasJobStore).collect(Collectors.toSet());
+        Set<String> receivers =
+                group.voters().stream().filter(this::hasJobStore).collect(Collectors.toSet());
         Set<String> reachable = new TreeSet<>(Set.of(self.nodeId()));
         Set<String> outdated = new TreeSet<>();
         for (Member member : channel.members()) {

@@ -98,8 +98,8 @@ final class Proposal {
         long agreeingCount = responses.values().stream()
                 .filter(job -> job.accepted() == latest.accepted() && job.promised() == job.accepted())
                 .count();
-        boolean isChosen =
-                agreeingCount >= requiredResponses && triedBallots.stream().allMatch(ballot -> ballot <= latest.accepted());
+        boolean isChosen = agreeingCount >= requiredResponses
+                && triedBallots.stream().allMatch(ballot -> ballot <= latest.accepted());
         if (isChosen && !hasExpectedVersion(latest)) {
             complete(latest);
             return false;

@@ -43,7 +43,8 @@ public final class SanitizingLogger extends LegacyAbstractLogger {
         if (eventBuilder instanceof CallerBoundaryAware boundaryAware) {
             boundaryAware.setCallerBoundary(getFullyQualifiedCallerName());
         }
-        eventBuilder.setCause(failure == null ? null : SanitizedException.of(failure))
+        eventBuilder
+                .setCause(failure == null ? null : SanitizedException.of(failure))
                 .log(
                         pattern,
                         arguments == null

@@ -23,7 +23,12 @@ public final class Workers {
     /** {@return an executor with one thread per running task} The caller must bound the number of tasks. */
     public static Executor onDemand(String name) {
         return new ThreadPoolExecutor(
-                0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), numberedThreadFactory(name));
+                0,
+                Integer.MAX_VALUE,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                numberedThreadFactory(name));
     }
 
     /**

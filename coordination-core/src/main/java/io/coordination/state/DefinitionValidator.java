@@ -59,7 +59,8 @@ final class DefinitionValidator {
      * A transition is unreachable if it is preceded by an unconditional transition for the same event or to the same
      * state.
      */
-    private static <S, E> void reportShadowedTransitions(S state, List<Transition<S, E>> transitions, List<String> problems) {
+    private static <S, E> void reportShadowedTransitions(
+            S state, List<Transition<S, E>> transitions, List<String> problems) {
         for (int i = 0; i < transitions.size(); i++) {
             Transition<S, E> later = transitions.get(i);
             transitions.subList(0, i).stream()

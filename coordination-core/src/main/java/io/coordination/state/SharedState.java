@@ -224,7 +224,9 @@ final class SharedState<S, E> {
      * state changes.
      */
     private @Nullable Pending pending() {
-        return lastKnownState.pending() == null && marker != null && marker.lastKnownState.version() >= lastKnownState.version()
+        return lastKnownState.pending() == null
+                        && marker != null
+                        && marker.lastKnownState.version() >= lastKnownState.version()
                 ? marker.lastKnownState.pending()
                 : lastKnownState.pending();
     }
@@ -235,7 +237,13 @@ final class SharedState<S, E> {
         }
         String id = names.id(nextNonce(), transition.to());
         return write(new StoredState(
-                names.label(transition.to()), lastKnownState.version() + 1, token(), id, id, definition.digest(), null));
+                names.label(transition.to()),
+                lastKnownState.version() + 1,
+                token(),
+                id,
+                id,
+                definition.digest(),
+                null));
     }
 
     void clearPending() {
@@ -380,7 +388,8 @@ final class SharedState<S, E> {
         StoredState stored = store.load(machine, key);
         if (stored != null
                 && (stored.stamp().equals(next.stamp())
-                        || stored.transition().equals(next.transition()) && next.version() > lastKnownState.version())) {
+                        || stored.transition().equals(next.transition())
+                                && next.version() > lastKnownState.version())) {
             lastKnownState = stored;
             return WriteOutcome.WRITTEN;
         }
@@ -397,7 +406,13 @@ final class SharedState<S, E> {
 
     private StoredState withPending(@Nullable Pending change, String stamp) {
         return new StoredState(
-                lastKnownState.state(), lastKnownState.version(), token(), lastKnownState.transition(), stamp, lastKnownState.definition(), change);
+                lastKnownState.state(),
+                lastKnownState.version(),
+                token(),
+                lastKnownState.transition(),
+                stamp,
+                lastKnownState.definition(),
+                change);
     }
 
     private long token() {

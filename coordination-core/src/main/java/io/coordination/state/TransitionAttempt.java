@@ -70,7 +70,8 @@ final class TransitionAttempt<S, E> {
             }
             // Do not undo the actions if the change may have been written.
             boolean isUnknown = commitOutcome.status() == TransitionStatus.UNKNOWN;
-            return result(commitOutcome.status(), transition, commitOutcome.cause(), isUnknown ? List.of() : undo(context));
+            return result(
+                    commitOutcome.status(), transition, commitOutcome.cause(), isUnknown ? List.of() : undo(context));
         }
         List<Throwable> rollbackFailures = undo(context);
         boolean hasTimedOut = outcome.get() == TransitionStatus.TIMED_OUT;

@@ -31,7 +31,8 @@ public final class TransitionFailedException extends CoordinationException {
             case ACTION_FAILED -> "an action failed." + ROLLBACK_NOTE;
             case TIMED_OUT -> "its actions took too long." + ROLLBACK_NOTE;
             case CONFLICT -> "another instance changed the state first." + ROLLBACK_NOTE + " Check the current state.";
-            case FENCED -> "the lease has ended, or a later holder of the lock changed the state first." + ROLLBACK_NOTE;
+            case FENCED ->
+                "the lease has ended, or a later holder of the lock changed the state first." + ROLLBACK_NOTE;
             case UNKNOWN ->
                 "the store did not confirm whether the change was written."
                         + " The actions are not undone: check the state and the effects of the actions.";

@@ -50,8 +50,8 @@ final class TransitionRequest<S, E> {
      * exception thrown by a guard.
      */
     @Nullable
-    Transition<S, E> selectTransition(List<Transition<S, E>> transitions, String name, String key, S from, TimeSource time)
-            throws Exception {
+    Transition<S, E> selectTransition(
+            List<Transition<S, E>> transitions, String name, String key, S from, TimeSource time) throws Exception {
         for (int i = 0; i < transitions.size(); i++) {
             Transition<S, E> candidate = transitions.get(i);
             if (matches(candidate)

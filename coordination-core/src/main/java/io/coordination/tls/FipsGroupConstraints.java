@@ -15,7 +15,8 @@ final class FipsGroupConstraints implements AlgorithmConstraints {
     private static final Set<String> EXCLUDED_GROUPS = Set.of("x25519", "x448");
 
     @Override
-    public boolean permits(Set<CryptoPrimitive> primitives, String algorithm, @Nullable AlgorithmParameters parameters) {
+    public boolean permits(
+            Set<CryptoPrimitive> primitives, String algorithm, @Nullable AlgorithmParameters parameters) {
         return !EXCLUDED_GROUPS.contains(algorithm);
     }
 

@@ -34,9 +34,16 @@ final class SelfSignedCertificate {
         byte[] algorithm = encodeDer(SEQUENCE, encodeDer(OBJECT_IDENTIFIER, ECDSA_WITH_SHA_256));
         byte[] name = encodeDer(
                 SEQUENCE,
-                encodeDer(SET, encodeDer(SEQUENCE, encodeDer(OBJECT_IDENTIFIER, COMMON_NAME), encodeDer(UTF8_STRING, asciiBytes("coordination")))));
-        byte[] validity =
-                encodeDer(SEQUENCE, encodeDer(UTC_TIME, asciiBytes("700101000000Z")), encodeDer(GENERALIZED_TIME, asciiBytes("99991231235959Z")));
+                encodeDer(
+                        SET,
+                        encodeDer(
+                                SEQUENCE,
+                                encodeDer(OBJECT_IDENTIFIER, COMMON_NAME),
+                                encodeDer(UTF8_STRING, asciiBytes("coordination")))));
+        byte[] validity = encodeDer(
+                SEQUENCE,
+                encodeDer(UTC_TIME, asciiBytes("700101000000Z")),
+                encodeDer(GENERALIZED_TIME, asciiBytes("99991231235959Z")));
         byte[] serialNumber = encodeDer(INTEGER, new byte[] {1});
         byte[] content = encodeDer(
                 SEQUENCE,
@@ -51,7 +58,8 @@ final class SelfSignedCertificate {
         signature.initSign(keyPair.getPrivate());
         signature.update(content);
         byte[] unusedBits = {0};
-        byte[] certificate = encodeDer(SEQUENCE, content, algorithm, encodeDer(BIT_STRING, unusedBits, signature.sign()));
+        byte[] certificate =
+                encodeDer(SEQUENCE, content, algorithm, encodeDer(BIT_STRING, unusedBits, signature.sign()));
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(certificate));
     }

@@ -22,7 +22,10 @@ public final class TlsPeer {
     private final PinnedKeyTrustManager trustManager;
     private final @Nullable Supplier<SSLEngine> sslEngineFactory;
 
-    TlsPeer(SingleCertificateKeyManager keyManager, PinnedKeyTrustManager trustManager, @Nullable Supplier<SSLEngine> sslEngineFactory)
+    TlsPeer(
+            SingleCertificateKeyManager keyManager,
+            PinnedKeyTrustManager trustManager,
+            @Nullable Supplier<SSLEngine> sslEngineFactory)
             throws GeneralSecurityException {
         this.trustManager = trustManager;
         this.sslEngineFactory = sslEngineFactory;
@@ -53,7 +56,8 @@ public final class TlsPeer {
     public TlsSession openWithCertificates(TlsSession.Side side) throws SSLException {
         return sslEngineFactory == null
                 ? open(side)
-                : new TlsSession(sslEngineFactory.get(), side, null, createPinnedSession(side, "coordination-certificates"));
+                : new TlsSession(
+                        sslEngineFactory.get(), side, null, createPinnedSession(side, "coordination-certificates"));
     }
 
     /** @param applicationProtocol the ALPN name, which makes the handshake fail if only one end has certificates */

@@ -103,7 +103,8 @@ public final class TlsSession {
                 // The engine requires space for a whole record, even if only part of it has arrived
                 int bufferSize = engine.getSession().getApplicationBufferSize();
                 if (plaintext.remaining() < bufferSize) {
-                    plaintext = ByteBuffer.allocate(plaintext.position() + bufferSize).put(plaintext.flip());
+                    plaintext = ByteBuffer.allocate(plaintext.position() + bufferSize)
+                            .put(plaintext.flip());
                     continue;
                 }
             } else if (!isEstablished) {
@@ -175,7 +176,8 @@ public final class TlsSession {
     private void wrap(ByteBuffer plaintext) throws SSLException {
         int bufferSize = engine.getSession().getPacketBufferSize();
         if (outgoingRecords.remaining() < bufferSize) {
-            outgoingRecords = ByteBuffer.allocate(2 * outgoingRecords.position() + bufferSize).put(outgoingRecords.flip());
+            outgoingRecords = ByteBuffer.allocate(2 * outgoingRecords.position() + bufferSize)
+                    .put(outgoingRecords.flip());
         }
         requireProgress(engine.wrap(plaintext, outgoingRecords));
     }

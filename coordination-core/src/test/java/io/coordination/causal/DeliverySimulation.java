@@ -101,7 +101,8 @@ final class DeliverySimulation {
     }
 
     private void send(Member sender) {
-        Message message = new Message(sentCount++, sender.name, sender.manager.stamp(), (BitSet) sender.causalPast.clone());
+        Message message =
+                new Message(sentCount++, sender.name, sender.manager.stamp(), (BitSet) sender.causalPast.clone());
         sentByDepartingMember.set(message.id, sender.name.equals(DEPARTING_MEMBER) && willLeave);
         sender.markHandled(message);
         for (Member member : members) {

@@ -45,7 +45,8 @@ class EnvelopeTests {
     @ValueSource(strings = {"", "\"hi\"", "\0", "\0messag", "\0Message"})
     void otherPayloadsPassThroughUnchanged(String payload) throws MalformedMessageException {
         Published message = message(Body.of(payload.getBytes(StandardCharsets.UTF_8)));
-        assertThat(Envelope.unwrap(message, String.class)).isEqualTo(new Envelope(message.id(), message.payload(), null));
+        assertThat(Envelope.unwrap(message, String.class))
+                .isEqualTo(new Envelope(message.id(), message.payload(), null));
     }
 
     @Test

@@ -18,7 +18,8 @@ class SyncWireVersionTests {
 
     private static final String CUT_SAMPLE_NAME = "a cut, whole";
 
-    private static final Map<String, Body> VERSION_1 = WireSampleFiles.of(SyncWireVersionTests.class, "wire-version-1.txt");
+    private static final Map<String, Body> VERSION_1 =
+            WireSampleFiles.of(SyncWireVersionTests.class, "wire-version-1.txt");
 
     @Test
     void messagesAreWrittenAsVersion1() {

@@ -176,7 +176,9 @@ class VectorClockManagerTests {
             duplicateCount += simulation.duplicateCount();
         }
         assertThat(bufferedCount).as("messages that arrived too early").isGreaterThan(10_000);
-        assertThat(rejectedCount).as("messages rejected because the buffer was full").isGreaterThan(1_000);
+        assertThat(rejectedCount)
+                .as("messages rejected because the buffer was full")
+                .isGreaterThan(1_000);
         assertThat(duplicateCount).as("duplicate messages").isGreaterThan(10_000);
     }
 

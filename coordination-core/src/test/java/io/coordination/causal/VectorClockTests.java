@@ -55,7 +55,10 @@ class VectorClockTests {
     void memberWithoutEventsEqualsAbsentMember() {
         VectorClock withZeroCounts = ZERO.with("b", 1).with("z", 0);
         VectorClock withoutZeroCounts = VectorClock.of(Map.of("b", 1L));
-        assertThat(withZeroCounts).isEqualTo(withoutZeroCounts).hasSameHashCodeAs(withoutZeroCounts).hasToString("b:1");
+        assertThat(withZeroCounts)
+                .isEqualTo(withoutZeroCounts)
+                .hasSameHashCodeAs(withoutZeroCounts)
+                .hasToString("b:1");
         assertThat(withZeroCounts.toBytes()).isEqualTo(withoutZeroCounts.toBytes());
         assertThat(withZeroCounts.entries()).isEqualTo(Map.of("b", 1L));
         assertThat(withZeroCounts.get("a")).isZero();

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class EncryptedFramesTests {
 
-    private static final Map<String, Body> RELEASED_BYTES = WireSampleFiles.of(EncryptedFramesTests.class, "format-2.txt");
+    private static final Map<String, Body> RELEASED_BYTES =
+            WireSampleFiles.of(EncryptedFramesTests.class, "format-2.txt");
     private static final Moment NOW = new Moment(0, 1_783_000_000_000_000L);
     private static final ProcessId DIALER = new ProcessId("box-a", 1_783_000_000_000L);
     private static final ProcessId ACCEPTOR = new ProcessId("Kasse Süd", 1_783_000_100_000L);

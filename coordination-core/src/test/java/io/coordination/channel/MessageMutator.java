@@ -50,7 +50,11 @@ public final class MessageMutator {
             case 0 -> random(random.nextInt(64));
             case 1 -> concat(Arrays.copyOf(bytes, Math.min(9, bytes.length)), random(random.nextInt(64)), new byte[0]);
             case 2 -> Arrays.copyOf(bytes, position);
-            case 3 -> concat(Arrays.copyOf(bytes, position), EDGE_CASE_BYTES[random.nextInt(EDGE_CASE_BYTES.length)], tail(bytes, end));
+            case 3 ->
+                concat(
+                        Arrays.copyOf(bytes, position),
+                        EDGE_CASE_BYTES[random.nextInt(EDGE_CASE_BYTES.length)],
+                        tail(bytes, end));
             case 4 -> concat(Arrays.copyOf(bytes, position), tail(bytes, end), new byte[0]);
             case 5 -> concat(Arrays.copyOf(bytes, end), tail(bytes, position), new byte[0]);
             case 6 -> spliceWithOther(bytes, position);

@@ -53,7 +53,9 @@ public final class WireFuzzer {
         }
         System.out.printf("wire: %,d mutated messages, of which %,d are valid%n", INPUT_COUNT, accepted);
         assertThat(accepted).as("mutated messages that are still valid").isGreaterThan(INPUT_COUNT / 100);
-        assertThat(INPUT_COUNT - accepted).as("mutated messages that are rejected").isGreaterThan(INPUT_COUNT / 2);
+        assertThat(INPUT_COUNT - accepted)
+                .as("mutated messages that are rejected")
+                .isGreaterThan(INPUT_COUNT / 2);
     }
 
     private boolean isAccepted(Body body, int input) {
@@ -76,7 +78,8 @@ public final class WireFuzzer {
      * allocation.
      */
     public void assertHostileInputsRejected(Map<String, Body> inputs) {
-        inputs.forEach((name, body) -> assertThat(rejectionMessage(body)).as(name).contains(name.split(" -> ", 2)[1]));
+        inputs.forEach(
+                (name, body) -> assertThat(rejectionMessage(body)).as(name).contains(name.split(" -> ", 2)[1]));
         // All classes have been loaded by now, so they do not count as allocations.
         ThreadMXBean threadBean = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         inputs.forEach((name, body) -> {

@@ -74,7 +74,9 @@ class ReleasedDiscoveryFormatTests {
         remoteAgreement.init(keyFactory.generatePrivate(
                 new XECPrivateKeySpec(NamedParameterSpec.X25519, HexFormat.of().parseHex(PRIVATE_KEY))));
         remoteAgreement.doPhase(
-                keyFactory.generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(ownKey))), true);
+                keyFactory.generatePublic(
+                        new X509EncodedKeySpec(Base64.getDecoder().decode(ownKey))),
+                true);
         Secret secret = Secret.of(Base64.getEncoder().encodeToString(remoteAgreement.generateSecret()));
 
         List<Contact> found = contacts.resolve(
@@ -98,8 +100,8 @@ class ReleasedDiscoveryFormatTests {
         SystemTimeSource time = new SystemTimeSource();
         RecordingListener pipeListener = new RecordingListener();
         try (SystemScheduler scheduler = new SystemScheduler(time);
-                StoreTransport transport =
-                        new StoreTransport(directTransport, mailbox, (reason, remote) -> {}, time, scheduler, Runnable::run)) {
+                StoreTransport transport = new StoreTransport(
+                        directTransport, mailbox, (reason, remote) -> {}, time, scheduler, Runnable::run)) {
             transport.listen(RecordingListener::new);
             transport.dial(URI.create("store:" + REMOTE_ADDRESS), pipeListener);
 

@@ -119,7 +119,9 @@ class StoreTransportLimitsTests {
         runTasks();
 
         assertThat(listeners).hasSize(StoreTransport.MAXIMUM_UNACCEPTED);
-        assertThat(listeners.stream().mapToInt(listener -> listener.receivedFrameCount).sum())
+        assertThat(listeners.stream()
+                        .mapToInt(listener -> listener.receivedFrameCount)
+                        .sum())
                 .isBetween(100, StoreTransport.MAX_BUFFERED_BYTES / 5_700);
         send(100, 0, "last", FULL_PACKET);
         assertThat(listeners.get(StoreTransport.MAXIMUM_UNACCEPTED).receivedFrameCount)

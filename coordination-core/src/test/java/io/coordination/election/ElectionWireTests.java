@@ -33,13 +33,17 @@ class ElectionWireTests {
     private static final ProcessId BOX_B = new ProcessId("Kasse Süd", BASE_TIME_MILLIS + 100_000);
     private static final long TERM = (BASE_TIME_MILLIS * 1_000) << 10;
 
-    private static final Map<String, Body> VERSION_1 = WireSampleFiles.of(ElectionWireTests.class, "wire-version-1.txt");
+    private static final Map<String, Body> VERSION_1 =
+            WireSampleFiles.of(ElectionWireTests.class, "wire-version-1.txt");
 
     private static SortedMap<String, Envelope> samples() {
         SortedMap<String, ElectionMessage> messages = new TreeMap<>(Map.of(
                 "call", new Call(TERM),
-                "answer", new CallResponse(TERM, 7, VectorClock.of(Map.of("box-a/1", 300L, "box-b/2", 1L)), BASE_TIME_MILLIS, 40),
-                "answer, does not want to lead", new CallResponse(TERM, null, VectorClock.empty(), BASE_TIME_MILLIS, -1),
+                "answer",
+                        new CallResponse(
+                                TERM, 7, VectorClock.of(Map.of("box-a/1", 300L, "box-b/2", 1L)), BASE_TIME_MILLIS, 40),
+                "answer, does not want to lead",
+                        new CallResponse(TERM, null, VectorClock.empty(), BASE_TIME_MILLIS, -1),
                 "decided",
                         new Decided(
                                 TERM,

@@ -57,14 +57,23 @@ class JobTextTests {
 
     @Test
     void unknownLinesAndFieldsAreIgnored() {
-        assertThat(read("paused true\n" + STORED_STATE.replace("\n", " more\n"))).isEqualTo(read(STORED_STATE));
-        assertThat(JobFormat.parseHistory(STORED_RUN.replace("FAILED", "POSTPONED") + STORED_RUN.replace("\n", " more\n")))
+        assertThat(read("paused true\n" + STORED_STATE.replace("\n", " more\n")))
+                .isEqualTo(read(STORED_STATE));
+        assertThat(JobFormat.parseHistory(
+                        STORED_RUN.replace("FAILED", "POSTPONED") + STORED_RUN.replace("\n", " more\n")))
                 .isEqualTo(JobFormat.parseHistory(STORED_RUN));
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "\n", "job", "cursor c1f 6000\n", "job x 0 0 false 0 0\n", STORED_STATE + "crashed 1 SOON 1\n"})
+            strings = {
+                "",
+                "\n",
+                "job",
+                "cursor c1f 6000\n",
+                "job x 0 0 false 0 0\n",
+                STORED_STATE + "crashed 1 SOON 1\n"
+            })
     void corruptStateIsTreatedAsEmpty(String text) {
         assertThat(read(text)).isEqualTo(JobState.EMPTY);
     }
@@ -118,10 +127,12 @@ class JobTextTests {
     void namesAreSanitizedAndTruncatedAtTheStart() {
         JobRun run = new JobRun(tick(), "n".repeat(99) + "a b\nü-7", at(0), Duration.ZERO, Outcome.FAILED, "Größe");
 
-        assertThat(JobFormat.parseHistory(JobFormat.format(run))).singleElement().satisfies(read -> {
-            assertThat(read.instance()).endsWith("na?b??-7");
-            assertThat(read.failure()).isEqualTo("Gr??e");
-        });
+        assertThat(JobFormat.parseHistory(JobFormat.format(run)))
+                .singleElement()
+                .satisfies(read -> {
+                    assertThat(read.instance()).endsWith("na?b??-7");
+                    assertThat(read.failure()).isEqualTo("Gr??e");
+                });
     }
 
     private static JobState read(String text) {
@@ -149,12 +160,14 @@ class JobTextTests {
 
     private Claim randomClaim() {
         String schedule = random.nextBoolean() ? Claim.NO_SCHEDULE : "r1f";
-        return new Claim("o" + random.nextLong(), random.nextLong(), schedule, tick(), "node-a", randomTime(), randomDuration());
+        return new Claim(
+                "o" + random.nextLong(), random.nextLong(), schedule, tick(), "node-a", randomTime(), randomDuration());
     }
 
     private JobRun run() {
         Outcome outcome = randomElement(Outcome.values());
-        return new JobRun(tick(), "node-b", randomTime(), randomDuration(), outcome, random.nextBoolean() ? "a.B$C" : null);
+        return new JobRun(
+                tick(), "node-b", randomTime(), randomDuration(), outcome, random.nextBoolean() ? "a.B$C" : null);
     }
 
     private <T> T randomElement(T[] values) {

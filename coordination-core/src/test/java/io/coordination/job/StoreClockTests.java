@@ -23,7 +23,8 @@ class StoreClockTests {
     void followsWallClockUntilStoreResponds() {
         StoreClock freshClock = new StoreClock(new Moment(7 * NANOS_PER_MILLI, 5_000_900));
 
-        assertThat(freshClock.at(9 * NANOS_PER_MILLI)).isEqualTo(new ClockReading(9 * NANOS_PER_MILLI, Instant.ofEpochMilli(5_002)));
+        assertThat(freshClock.at(9 * NANOS_PER_MILLI))
+                .isEqualTo(new ClockReading(9 * NANOS_PER_MILLI, Instant.ofEpochMilli(5_002)));
     }
 
     @ParameterizedTest
@@ -96,6 +97,7 @@ class StoreClockTests {
     }
 
     private long millisAt(long millis) {
-        return Duration.between(ORIGIN, clock.at(millis * NANOS_PER_MILLI).time()).toMillis();
+        return Duration.between(ORIGIN, clock.at(millis * NANOS_PER_MILLI).time())
+                .toMillis();
     }
 }

@@ -46,8 +46,8 @@ class TicksTests {
     @Test
     void latestCronTimesMatchExhaustiveSearch() {
         for (int i = 0; i < 500; i++) {
-            NavigableSet<Instant> times =
-                    new TreeSet<>(Stream.generate(this::randomSkewedTime).limit(30).toList());
+            NavigableSet<Instant> times = new TreeSet<>(
+                    Stream.generate(this::randomSkewedTime).limit(30).toList());
             Instant after = randomSkewedTime();
             Instant until = randomSkewedTime();
             int count = random.nextInt(1, 20);

@@ -212,7 +212,8 @@ class InThisJvmTests {
     void frameMustBeClosedOnItsOwnThread() throws Exception {
         try (Lease lease = locks.acquire(SEAT)) {
             LeaseFrame frame = lease.enter();
-            assertThatThrownBy(() -> runOnNewThread(frame::close).get()).hasCauseInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> runOnNewThread(frame::close).get())
+                    .hasCauseInstanceOf(IllegalStateException.class);
             frame.close();
         }
     }
@@ -386,7 +387,8 @@ class InThisJvmTests {
         try (DistributedLockManager limitedManager =
                 new LockManagerBuilder().maximumWaiting(1).maximumResources(2).build()) {
             Lease held = limitedManager.acquire(Resource.named("one"));
-            CompletableFuture<Lease> waiting = limitedManager.acquireAsync(Resource.named("one"), LockOptions.defaults());
+            CompletableFuture<Lease> waiting =
+                    limitedManager.acquireAsync(Resource.named("one"), LockOptions.defaults());
             assertThatThrownBy(() -> limitedManager.acquire(Resource.named("one")))
                     .isInstanceOfSatisfying(
                             LockNotAcquiredException.class,

@@ -53,7 +53,8 @@ class LockedWorkListenerTests {
 
     @Test
     void listenerRunsBeforeAsyncBody() {
-        Function<Lease, CompletableFuture<Integer>> body = lease -> CompletableFuture.completedFuture(heldLocksPerCall.size());
+        Function<Lease, CompletableFuture<Integer>> body =
+                lease -> CompletableFuture.completedFuture(heldLocksPerCall.size());
 
         assertThat(locks.callAsync(FIRST, OPTIONS, body)).isCompletedWithValue(1);
         assertThat(locks.callAllAsync(LockSet.of(List.of(FIRST, SECOND), OPTIONS), body))

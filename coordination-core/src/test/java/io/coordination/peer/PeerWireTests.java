@@ -104,9 +104,11 @@ class PeerWireTests {
         assertNotEncodable(createAsk(STAMP, new Ticket(4, new ProcessId("box-c", 1)), 6, LEASE), "ticket of box-c/1");
         assertNotEncodable(createAsk(new Moment(-1, 0), ownTicket, 6, LEASE), "but is -1");
         assertNotEncodable(createAsk(STAMP, ownTicket, -1, LEASE), "The base -1");
-        assertNotEncodable(createAsk(STAMP, ownTicket, MessageWriter.MAX_BASE + 1, LEASE), "is out of range for a token");
+        assertNotEncodable(
+                createAsk(STAMP, ownTicket, MessageWriter.MAX_BASE + 1, LEASE), "is out of range for a token");
         assertNotEncodable(createAsk(STAMP, ownTicket, 6, Duration.ofNanos(-1)), "PT-0.000000001S");
-        assertNotEncodable(createAsk(STAMP, ownTicket, 6, MessageWriter.MAX_DURATION.plusNanos(1)), "A duration to be sent");
+        assertNotEncodable(
+                createAsk(STAMP, ownTicket, 6, MessageWriter.MAX_DURATION.plusNanos(1)), "A duration to be sent");
         assertNotEncodable(createAsk(STAMP, ownTicket, 6, Duration.ofSeconds(Long.MAX_VALUE)), "A duration to be sent");
         assertNotEncodable(new Free(SEAT, STAMP, "half \uD83D"), "unpaired surrogate");
         assertNotEncodable(new Free(SEAT, STAMP, "x".repeat(129)), "but has 129");

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
  */
 class PeerWireVersionTests {
 
-    private static final Map<String, Body> VERSION_1 = WireSampleFiles.of(PeerWireVersionTests.class, "wire-version-1.txt");
+    private static final Map<String, Body> VERSION_1 =
+            WireSampleFiles.of(PeerWireVersionTests.class, "wire-version-1.txt");
 
     @Test
     void messagesAreWrittenAsVersion1() {

@@ -64,11 +64,21 @@ final class RandomMessages {
 
     private Ask randomAsk() {
         Ticket ticket = new Ticket(randomLong(), from);
-        return new Ask(randomResource(), randomMoment(), ticket, randomTokenBase(), randomDuration(), randomBoolean(), randomBoolean());
+        return new Ask(
+                randomResource(),
+                randomMoment(),
+                ticket,
+                randomTokenBase(),
+                randomDuration(),
+                randomBoolean(),
+                randomBoolean());
     }
 
     private Free randomFree() {
-        return new Free(randomResource(), randomMoment(), randomBoolean() ? randomProcess().nodeId() : null);
+        return new Free(
+                randomResource(),
+                randomMoment(),
+                randomBoolean() ? randomProcess().nodeId() : null);
     }
 
     private Grant randomGrant() {
@@ -76,7 +86,13 @@ final class RandomMessages {
     }
 
     private Queued randomQueued() {
-        return new Queued(randomResource(), randomMoment(), randomStanding(), randomDuration(), randomProcessOrNull(), randomBoolean());
+        return new Queued(
+                randomResource(),
+                randomMoment(),
+                randomStanding(),
+                randomDuration(),
+                randomProcessOrNull(),
+                randomBoolean());
     }
 
     private Stale randomStale() {

@@ -63,7 +63,9 @@ class StatePartsTests {
     }
 
     private static int encodedSize(List<KnownLease> leases) {
-        return leases.stream().mapToInt(lease -> PeerWire.encodedSize(lease, SENDER)).sum();
+        return leases.stream()
+                .mapToInt(lease -> PeerWire.encodedSize(lease, SENDER))
+                .sum();
     }
 
     private static List<KnownLease> leases(int count, IntFunction<KnownLease> lease) {

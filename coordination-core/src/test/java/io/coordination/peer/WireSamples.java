@@ -48,8 +48,12 @@ final class WireSamples {
 
     static {
         addFromA("ask, first", Envelope.ANY, new Ask(SEAT, STAMP, TICKET, TOKEN_BASE, LEASE, false, false));
-        addFromA("ask, held", Envelope.ANY, new Ask(SEAT, stampPlusMillis(3_333), TICKET, TOKEN_BASE, LEASE, true, false));
-        addFromA("ask, yields", Envelope.ANY, new Ask(SEAT, stampPlusMillis(2), TICKET, TOKEN_BASE, LEASE, false, true));
+        addFromA(
+                "ask, held",
+                Envelope.ANY,
+                new Ask(SEAT, stampPlusMillis(3_333), TICKET, TOKEN_BASE, LEASE, true, false));
+        addFromA(
+                "ask, yields", Envelope.ANY, new Ask(SEAT, stampPlusMillis(2), TICKET, TOKEN_BASE, LEASE, false, true));
         addFromA("free", Envelope.ANY, new Free(SEAT, stampPlusMillis(800), null));
         addFromA("free, for another", Envelope.ANY, new Free(SEAT, stampPlusMillis(800), "box-c"));
         addFromB("grant", new Grant(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), TOKEN_BASE, false));
@@ -62,8 +66,12 @@ final class WireSamples {
                 new Queued(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE - 9), Duration.ofMillis(9_876), BOX_C, false));
         addFromB("queued, behind nobody", new Queued(SEAT, STAMP, new Standing(VOTERS, 0), Duration.ZERO, null, false));
         addFromB("stale", new Stale(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE + 70)));
-        addFromB("wanted", new Wanted(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS - 60, BOX_C)));
-        addFromB("wanted by the voter", new Wanted(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS, BOX_B)));
+        addFromB(
+                "wanted",
+                new Wanted(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS - 60, BOX_C)));
+        addFromB(
+                "wanted by the voter",
+                new Wanted(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS, BOX_B)));
         addFromA("read", Envelope.ANY, new Read(3));
         addFromB("state, empty", new State(3, new Standing(VOTERS, 0), false, null, 0, 1, List.of()));
         addFromB(

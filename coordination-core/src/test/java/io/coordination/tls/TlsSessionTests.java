@@ -66,7 +66,8 @@ class TlsSessionTests {
     @Test
     void clientWithoutCertificateOrTls13IsRejected() throws Exception {
         SSLContext contextWithoutCertificate = SSLContext.getInstance("TLS");
-        contextWithoutCertificate.init(new KeyManager[0], new TrustManager[] {new PinnedKeyTrustManager(serverKey.fingerprint())}, null);
+        contextWithoutCertificate.init(
+                new KeyManager[0], new TrustManager[] {new PinnedKeyTrustManager(serverKey.fingerprint())}, null);
         for (String protocol : new String[] {"TLSv1.3", "TLSv1.2"}) {
             SSLEngine engine = contextWithoutCertificate.createSSLEngine();
             engine.setEnabledProtocols(new String[] {protocol});

@@ -61,7 +61,9 @@ final class AutoCommitRunner {
         this.tables = tables;
         this.dedicatedConnections = dataSource instanceof DedicatedConnections connections ? connections : null;
         this.dataSource = new DelegatingDataSource(
-                dedicatedConnections == null ? KnownDataSources.unwrapTransactionAwareProxy(dataSource) : dedicatedConnections.applicationDataSource());
+                dedicatedConnections == null
+                        ? KnownDataSources.unwrapTransactionAwareProxy(dataSource)
+                        : dedicatedConnections.applicationDataSource());
         this.timeout = timeout;
     }
 
@@ -103,7 +105,10 @@ final class AutoCommitRunner {
         String pool = KnownDataSources.getPoolNameIfExhausted(Objects.requireNonNull(dataSource.getTargetDataSource()));
         return pool == null
                 ? null
-                : "The connection pool " + pool + " has not provided a connection for locks for " + TimeUnit.NANOSECONDS.toMillis(longestWait) + " ms: it is exhausted or cannot connect. Configure a separate DataSource for the" + " locks, and set coordination.jdbc.data-source to its name.";
+                : "The connection pool " + pool + " has not provided a connection for locks for "
+                        + TimeUnit.NANOSECONDS.toMillis(longestWait)
+                        + " ms: it is exhausted or cannot connect. Configure a separate DataSource for the"
+                        + " locks, and set coordination.jdbc.data-source to its name.";
     }
 
     private <T> T runOnce(Purpose purpose, Function<JdbcTemplate, T> statements) {

@@ -96,7 +96,9 @@ final class CommitPipeline implements TransactionExecutionListener {
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         if (failure == null) {
-            openTransactions.get().push(new OpenTransaction(transaction, transaction.isNested() ? null : connectionHolder()));
+            openTransactions
+                    .get()
+                    .push(new OpenTransaction(transaction, transaction.isNested() ? null : connectionHolder()));
         }
     }
 

@@ -31,7 +31,8 @@ final class DeleteOnCommitTransactionManager extends JdbcTransactionManager {
     private final transient CallersTransaction transaction;
     private final transient Sql deleteStatement;
 
-    DeleteOnCommitTransactionManager(DataSourceTransactionManager original, CallersTransaction transaction, Sql deleteStatement) {
+    DeleteOnCommitTransactionManager(
+            DataSourceTransactionManager original, CallersTransaction transaction, Sql deleteStatement) {
         super(Objects.requireNonNull(original.getDataSource()));
         this.transaction = transaction;
         this.deleteStatement = deleteStatement;
@@ -49,7 +50,8 @@ final class DeleteOnCommitTransactionManager extends JdbcTransactionManager {
     @Override
     protected void doCommit(DefaultTransactionStatus status) {
         // If no row is deleted, the statement fails and the server skips the commit
-        String sql = "with deleted as (" + deleteStatement.text() + " returning 1) select 1 / count(*) from deleted; commit";
+        String sql =
+                "with deleted as (" + deleteStatement.text() + " returning 1) select 1 / count(*) from deleted; commit";
         try {
             boolean unused = transaction.runInside(jdbc ->
                     Boolean.TRUE.equals(jdbc.execute(sql, (PreparedStatement statement) -> {

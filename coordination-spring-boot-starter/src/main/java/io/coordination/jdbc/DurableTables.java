@@ -172,7 +172,8 @@ final class DurableTables {
         boolean unused = inTransaction(Commit.DURABLE, statements -> {
             if (statements
                     .queryNow(
-                            new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)), DurableTables::mapLong)
+                            new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)),
+                            DurableTables::mapLong)
                     .isEmpty()) {
                 for (Kind kind : List.of(Kind.HEAD, Kind.START)) {
                     statements.execute(new Sql(
@@ -228,6 +229,7 @@ final class DurableTables {
                 JdbcOutbox.decode(row.getString(4)),
                 listener == null
                         ? null
-                        : new Redelivery(row.getString(5).substring(REDELIVERY_PREFIX.length()), listener, row.getString(7)));
+                        : new Redelivery(
+                                row.getString(5).substring(REDELIVERY_PREFIX.length()), listener, row.getString(7)));
     }
 }

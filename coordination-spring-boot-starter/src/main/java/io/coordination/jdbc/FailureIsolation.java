@@ -112,7 +112,9 @@ final class FailureIsolation {
             return requests;
         }
         Set<Resource> currentlyBlocked = blockedResourceFinder.apply(suspects);
-        suspects.stream().filter(resource -> !currentlyBlocked.contains(resource)).forEach(blockedResources::remove);
+        suspects.stream()
+                .filter(resource -> !currentlyBlocked.contains(resource))
+                .forEach(blockedResources::remove);
         markBlocked(currentlyBlocked);
         List<Request<R, A>> remaining = new ArrayList<>();
         for (Request<R, A> request : requests) {

@@ -82,7 +82,9 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
             if (cause == null || failure instanceof BadTableException || !SqlErrors.isTableUnusable(failure)) {
                 throw failure;
             }
-            String sql = failure instanceof BadSqlGrammarException grammarException ? String.valueOf(grammarException.getSql()) : "";
+            String sql = failure instanceof BadSqlGrammarException grammarException
+                    ? String.valueOf(grammarException.getSql())
+                    : "";
             throw new BadTableException(reason(cause, new TableScript(connection, name, nameInScript)), sql, cause);
         }
     }

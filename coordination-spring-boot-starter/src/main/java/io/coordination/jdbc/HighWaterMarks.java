@@ -132,7 +132,8 @@ final class HighWaterMarks {
      * that the caller caught.
      */
     boolean isStillStored(List<String> key, long number) {
-        return run(jdbc -> createUpdate(jdbc, key, number).readStoredNumber(jdbc, "").contains(number));
+        return run(jdbc ->
+                createUpdate(jdbc, key, number).readStoredNumber(jdbc, "").contains(number));
     }
 
     TableFormat format(JdbcTemplate jdbc) {

@@ -27,7 +27,8 @@ final class JdbcCursors implements Cursors {
      *
      * @param lowestPosition the lowest position in the log, which is 0 if a message has no position yet
      */
-    private record CursorRow(Cursor cursor, long now, long lowestPosition, long firstSequencedPosition, PendingWork pending) {}
+    private record CursorRow(
+            Cursor cursor, long now, long lowestPosition, long firstSequencedPosition, PendingWork pending) {}
 
     private final DurableTables tables;
 
@@ -42,9 +43,9 @@ final class JdbcCursors implements Cursors {
         List<CursorRow> found = tables.runWithoutTransaction(statements -> {
             Dialect dialect = statements.dialect;
             if (!ids.isEmpty()) {
-                statements.execute(
-                        new Sql("update " + dialect.tableReferenceById(tables.cursor) + " set seen_at = " + dialect.now() + " where ")
-                                .add(dialect.in("id", ids)));
+                statements.execute(new Sql("update " + dialect.tableReferenceById(tables.cursor) + " set seen_at = "
+                                + dialect.now() + " where ")
+                        .add(dialect.in("id", ids)));
             }
             return statements.query(selectCursors(dialect), JdbcCursors::read);
         });
@@ -112,9 +113,10 @@ final class JdbcCursors implements Cursors {
     public Changes change(String topic, Function<TopicProgress, Changes> decision) {
         return tables.runWithTopicLock(
                 topic, tables.startId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
-                    List<CursorRow> rows = statements.queryNow(selectCursors(statements.dialect), JdbcCursors::read).stream()
-                            .filter(row -> row.cursor().topic().equals(topic))
-                            .toList();
+                    List<CursorRow> rows =
+                            statements.queryNow(selectCursors(statements.dialect), JdbcCursors::read).stream()
+                                    .filter(row -> row.cursor().topic().equals(topic))
+                                    .toList();
                     Set<String> existingIds =
                             rows.stream().map(row -> tables.id(row.cursor())).collect(Collectors.toSet());
                     Changes changes = decision.apply(toProgress(topic, rows));

@@ -127,8 +127,7 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public Map<ListenerName, Long> counts() {
-        Sql sql = new Sql(
-                "select topic, listener, count(*)" + fromClause + " group by topic, listener", tables.scope);
+        Sql sql = new Sql("select topic, listener, count(*)" + fromClause + " group by topic, listener", tables.scope);
         List<Map.Entry<ListenerName, Long>> counts = tables.runWithoutTransaction(statements -> statements.query(
                 sql, (row, index) -> Map.entry(new ListenerName(row.getString(1), row.getString(2)), row.getLong(3))));
         return counts.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -31,7 +31,10 @@ final class JdbcDeliveries implements Deliveries {
     /** Whether the driver can pipeline statements. Determined when the first message is handled. */
     private volatile boolean canPipeline;
 
-    JdbcDeliveries(DurableTables tables, CallersTransaction transaction, Supplier<PlatformTransactionManager> transactionManager) {
+    JdbcDeliveries(
+            DurableTables tables,
+            CallersTransaction transaction,
+            Supplier<PlatformTransactionManager> transactionManager) {
         this.tables = tables;
         this.transaction = transaction;
         this.transactionManager = transactionManager;
@@ -74,7 +77,8 @@ final class JdbcDeliveries implements Deliveries {
         }
     }
 
-    private boolean deleteWithCommit(DeleteOnCommitTransactionManager manager, ListenerName listener, Inbox.Handling handling) {
+    private boolean deleteWithCommit(
+            DeleteOnCommitTransactionManager manager, ListenerName listener, Inbox.Handling handling) {
         try {
             new TransactionTemplate(manager).executeWithoutResult(status -> {
                 requireOwnTransaction(listener);

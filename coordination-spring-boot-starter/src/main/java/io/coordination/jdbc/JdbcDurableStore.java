@@ -29,7 +29,8 @@ public final class JdbcDurableStore implements AutoCloseable {
      * @param transactionManager supplies the transaction manager for listeners that run once per application; it must use the
      *     outbox's data source
      */
-    public JdbcDurableStore(JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactionManager) {
+    public JdbcDurableStore(
+            JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactionManager) {
         DataSource dataSource = outbox.transaction.dataSource();
         connections = DedicatedConnections.forMessages(dataSource, outbox.table);
         tables = new DurableTables(outbox.table, cluster, dataSource, connections);

@@ -86,7 +86,8 @@ public final class JdbcFencingGuard implements Fence {
      *     missing
      */
     public void check(Resource resource, FencingToken token) {
-        if (!HighWaterMarks.forCurrentTransaction(tokenTables).raise(key(resource), token.value(), errorPrefix(resource))) {
+        if (!HighWaterMarks.forCurrentTransaction(tokenTables)
+                .raise(key(resource), token.value(), errorPrefix(resource))) {
             throw new StaleTokenException(resource, token);
         }
     }
@@ -101,7 +102,8 @@ public final class JdbcFencingGuard implements Fence {
         List<IllegalStateException> missingTableErrors = new ArrayList<>();
         for (HighWaterMarks marks : tokenTables) {
             try {
-                marks.raiseInNewTransaction(key(resource), token.value() + 1, errorPrefix(resource), REVOCATION_TIMEOUT);
+                marks.raiseInNewTransaction(
+                        key(resource), token.value() + 1, errorPrefix(resource), REVOCATION_TIMEOUT);
             } catch (IllegalStateException missing) {
                 missingTableErrors.add(missing);
             }

@@ -91,7 +91,8 @@ public final class JdbcInbox implements Inbox {
                 "last_number",
                 "<",
                 "inbox",
-                "Configure the inbox with the transaction manager of its data source; otherwise a" + " message could be recorded as handled although the handler's changes are lost.");
+                "Configure the inbox with the transaction manager of its data source; otherwise a"
+                        + " message could be recorded as handled although the handler's changes are lost.");
         this.highWaterMarks = HighWaterMarks.forDataSources(dataSources, layout);
     }
 
@@ -139,8 +140,8 @@ public final class JdbcInbox implements Inbox {
     @Override
     public Set<ProcessId> senders() {
         String sql = "select distinct sender from " + table.name() + " where receiver = ?";
-        List<String> senders =
-                transactionTemplate().execute(status -> runInTransaction(jdbc -> jdbc.queryForList(sql, String.class, receiver)));
+        List<String> senders = transactionTemplate()
+                .execute(status -> runInTransaction(jdbc -> jdbc.queryForList(sql, String.class, receiver)));
         return Objects.requireNonNull(senders).stream().map(ProcessId::parse).collect(Collectors.toSet());
     }
 

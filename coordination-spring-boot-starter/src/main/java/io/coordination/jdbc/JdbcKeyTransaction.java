@@ -41,15 +41,16 @@ final class JdbcKeyTransaction implements KeyTransaction {
         List<Long> cursor = tables.lockCursor(statements, listenerId);
         List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::mapLong);
         List<KeyRow> requestedRows = keys.isEmpty() ? List.of() : queryKeyRows(dialect.in("k.id", keys));
-        List<KeyRow> earliestRows =
-                queryKeyRows(new Sql("k.listener_id = ? order by k.listener_id, k.due_at limit ?", listenerId, maxEarliestKeys));
+        List<KeyRow> earliestRows = queryKeyRows(
+                new Sql("k.listener_id = ? order by k.listener_id, k.due_at limit ?", listenerId, maxEarliestKeys));
         // If statements are sent one at a time instead of pipelined, the cursor has already been read
         Sql after = cursor.isEmpty()
                 ? new Sql("(select log_position from " + tables.cursor + " where id = ?)", listenerId)
                 : new Sql("?", cursor.get(0));
         List<LogEntry> page = messages == 0
                 ? List.of()
-                : statements.query(JdbcTopicLog.read(tables, listener.topic(), after, messages), DurableTables::mapLogEntry);
+                : statements.query(
+                        JdbcTopicLog.read(tables, listener.topic(), after, messages), DurableTables::mapLogEntry);
         statements.send();
         if (cursor.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener.name() + "\" is not registered.");

@@ -175,7 +175,8 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public void remove(Collection<String> handled) {
         String sql = "delete from " + table.name() + " where id = ?";
-        List<Object[]> parameters = handled.stream().map(key -> new Object[] {key}).toList();
+        List<Object[]> parameters =
+                handled.stream().map(key -> new Object[] {key}).toList();
         int[] unused = translateErrors(() -> runner.runInTransaction(jdbc -> jdbc.batchUpdate(sql, parameters)));
     }
 

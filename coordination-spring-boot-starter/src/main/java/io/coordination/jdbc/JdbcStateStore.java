@@ -99,7 +99,9 @@ public final class JdbcStateStore implements SharedStateStore {
                 row.getString(4),
                 row.getString(5),
                 row.getString(6),
-                pendingTarget == null ? null : new Pending(pendingTarget, Duration.of(row.getLong(8), ChronoUnit.MICROS)));
+                pendingTarget == null
+                        ? null
+                        : new Pending(pendingTarget, Duration.of(row.getLong(8), ChronoUnit.MICROS)));
     }
 
     @Override

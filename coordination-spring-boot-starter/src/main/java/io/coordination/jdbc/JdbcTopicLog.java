@@ -88,22 +88,26 @@ final class JdbcTopicLog implements TopicLog {
                 maximum);
         List<Long> count = tables.inTransaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
             List<Long> head = tables.lockCursor(statements, topicId);
-            Sql singleStatement = statements.dialect.assignPositionsSql(tables.log, tables.cursor, topicId, selectUnsequencedIds);
+            Sql singleStatement =
+                    statements.dialect.assignPositionsSql(tables.log, tables.cursor, topicId, selectUnsequencedIds);
             if (singleStatement != null) {
                 return statements.query(singleStatement, DurableTables::mapLong);
             }
             List<String> ids = statements.queryNow(selectUnsequencedIds, DurableTables::mapString);
-            return ids.isEmpty() || head.isEmpty() ? List.of() : List.of(assignPositions(statements, topicId, head.get(0), ids));
+            return ids.isEmpty() || head.isEmpty()
+                    ? List.of()
+                    : List.of(assignPositions(statements, topicId, head.get(0), ids));
         });
         return count.isEmpty() ? 0 : Math.toIntExact(count.get(0));
     }
 
     private long assignPositions(Statements statements, String topicId, long head, List<String> ids) {
         Dialect dialect = statements.dialect;
-        statements.execute(new Sql("update " + dialect.tableReferenceById(tables.log) + " set log_position = ? + ", head)
-                .add(dialect.positionIn("id", ids))
-                .add(" where ")
-                .add(dialect.in("id", ids)));
+        statements.execute(
+                new Sql("update " + dialect.tableReferenceById(tables.log) + " set log_position = ? + ", head)
+                        .add(dialect.positionIn("id", ids))
+                        .add(" where ")
+                        .add(dialect.in("id", ids)));
         statements.execute(
                 new Sql("update " + tables.cursor + " set log_position = ? where id = ?", head + ids.size(), topicId));
         return ids.size();

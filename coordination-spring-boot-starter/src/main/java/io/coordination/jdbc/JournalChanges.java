@@ -91,7 +91,10 @@ record JournalChanges(JournalTables tables, Duration retention) {
                     statements,
                     new Sql("has_rollback = 0, call_id = id"),
                     stepIds(changes, Change.Kind.UNDONE, step -> !step.isRoot()));
-            update(statements, new Sql(closeAssignments, retentionMicros), stepIds(changes, Change.Kind.KEEP, step -> true));
+            update(
+                    statements,
+                    new Sql(closeAssignments, retentionMicros),
+                    stepIds(changes, Change.Kind.KEEP, step -> true));
             update(
                     statements,
                     new Sql(closeAssignments + ", call_id = id", retentionMicros),
@@ -120,10 +123,11 @@ record JournalChanges(JournalTables tables, Duration retention) {
     private void update(Statements statements, Sql assignments, List<String> stepIds) {
         Dialect dialect = statements.dialect;
         partition(stepIds)
-                .forEach(chunk -> statements.execute(new Sql("update " + dialect.tableReferenceById(tables.step) + " set ")
-                        .add(assignments)
-                        .add(" where ")
-                        .add(dialect.in("id", chunk))));
+                .forEach(chunk ->
+                        statements.execute(new Sql("update " + dialect.tableReferenceById(tables.step) + " set ")
+                                .add(assignments)
+                                .add(" where ")
+                                .add(dialect.in("id", chunk))));
     }
 
     private void deleteSteps(Statements statements, List<String> stepIds) {
@@ -132,7 +136,8 @@ record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     private static void delete(Statements statements, String table, List<String> stepIds) {
-        partition(stepIds).forEach(chunk -> statements.execute(DurableTables.deleteSql(statements.dialect, table, chunk)));
+        partition(stepIds)
+                .forEach(chunk -> statements.execute(DurableTables.deleteSql(statements.dialect, table, chunk)));
     }
 
     /** Deletes a batch of expired rows, and returns whether more expired rows may remain. */

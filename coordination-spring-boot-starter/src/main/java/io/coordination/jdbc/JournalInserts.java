@@ -164,15 +164,16 @@ record JournalInserts(JournalTables tables) {
             missing.keySet().removeAll(values.keySet());
         }
         if (!missing.isEmpty()) {
-            throw new ConcurrencyFailureException(
-                    "Could not insert into " + tableWithColumns + " because other instances keep changing the conflicting rows.");
+            throw new ConcurrencyFailureException("Could not insert into " + tableWithColumns
+                    + " because other instances keep changing the conflicting rows.");
         }
         return values;
     }
 
     private static boolean tryInsertAll(Statements statements, String tableWithColumns, List<List<Object>> rows) {
         try {
-            AtomicInteger inserted = statements.count(JournalTables.buildInsert(statements.dialect, tableWithColumns, rows));
+            AtomicInteger inserted =
+                    statements.count(JournalTables.buildInsert(statements.dialect, tableWithColumns, rows));
             statements.send();
             return inserted.get() == rows.size();
         } catch (DuplicateKeyException duplicate) {

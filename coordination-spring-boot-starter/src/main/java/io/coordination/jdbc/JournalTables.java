@@ -45,9 +45,9 @@ final class JournalTables {
 
     /** Runs a transaction without gap locks, which would block operations that insert their end records. */
     <T> T runInTransaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        Function<Dialect, List<String>> begin =
-                dialect -> Stream.concat(dialect.beginBulkStatements().stream(), dialect.settingStatements(commit).stream())
-                        .toList();
+        Function<Dialect, List<String>> begin = dialect -> Stream.concat(
+                        dialect.beginBulkStatements().stream(), dialect.settingStatements(commit).stream())
+                .toList();
         return runner.run(purpose, jdbc -> Statements.runInTransaction(jdbc, begin, body));
     }
 
@@ -77,6 +77,8 @@ final class JournalTables {
     }
 
     static Sql buildInsert(Dialect dialect, String target, List<List<Object>> rows) {
-        return new Sql("insert into " + target + " ").add(dialect.insertRows(rows)).add(dialect.ignoreDuplicateClause());
+        return new Sql("insert into " + target + " ")
+                .add(dialect.insertRows(rows))
+                .add(dialect.ignoreDuplicateClause());
     }
 }

@@ -25,7 +25,7 @@ final class KnownDataSources {
 
     /** The settings readers, keyed by class name because all of these classes are optional dependencies. */
     private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
-            "com.zaxxer.hikari.HikariDataSource", pool -> HikariRecipe.of(pool),
+            "com.zaxxer.hikari.HikariDataSource", pool -> HikariSettingsReader.of(pool),
             "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::readTomcatSettings,
             "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::readDbcpSettings,
             "com.mchange.v2.c3p0.ComboPooledDataSource", KnownDataSources::readC3p0Settings,
@@ -105,22 +105,24 @@ final class KnownDataSources {
     private static @Nullable ConnectionSettings readTomcatSettings(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(
                 Objects.requireNonNull(new BeanWrapperImpl(pool).getPropertyValue("poolProperties")));
-        SqlCall<Connection> connectionSource =
-                connectionSource(settings, "url", "driverClassName", "username", settings.getPropertyValue("dbProperties"));
+        SqlCall<Connection> connectionSource = connectionSource(
+                settings, "url", "driverClassName", "username", settings.getPropertyValue("dbProperties"));
         return connectionSource == null
                 ? null
                 : new ConnectionSettings(
                         connectionSource,
                         getStringProperty(settings, "defaultCatalog"),
                         null,
-                        Stream.ofNullable(getStringProperty(settings, "initSQL")).toList());
+                        Stream.ofNullable(getStringProperty(settings, "initSQL"))
+                                .toList());
     }
 
     private static @Nullable ConnectionSettings readDbcpSettings(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
         // The connection properties have no public getter
         Object properties = new DirectFieldAccessor(pool).getPropertyValue("connectionProperties");
-        SqlCall<Connection> connectionSource = connectionSource(settings, "url", "driverClassName", "username", properties);
+        SqlCall<Connection> connectionSource =
+                connectionSource(settings, "url", "driverClassName", "username", properties);
         return connectionSource == null
                 ? null
                 : new ConnectionSettings(
@@ -132,11 +134,12 @@ final class KnownDataSources {
 
     private static @Nullable ConnectionSettings readDruidSettings(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
-        SqlCall<Connection> connectionSource =
-                connectionSource(settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
+        SqlCall<Connection> connectionSource = connectionSource(
+                settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
         return connectionSource == null
                 ? null
-                : new ConnectionSettings(connectionSource, getStringProperty(settings, "defaultCatalog"), null, getInitSql(settings));
+                : new ConnectionSettings(
+                        connectionSource, getStringProperty(settings, "defaultCatalog"), null, getInitSql(settings));
     }
 
     private static @Nullable ConnectionSettings readC3p0Settings(DataSource pool) {
@@ -151,7 +154,11 @@ final class KnownDataSources {
      * arguments are the names of the pool's properties.
      */
     private static @Nullable SqlCall<Connection> connectionSource(
-            PropertyAccessor settings, String urlProperty, String driverClassProperty, String userProperty, @Nullable Object properties) {
+            PropertyAccessor settings,
+            String urlProperty,
+            String driverClassProperty,
+            String userProperty,
+            @Nullable Object properties) {
         String jdbcUrl = getStringProperty(settings, urlProperty);
         return jdbcUrl == null
                 ? null

@@ -85,13 +85,17 @@ final class LeaseProtocol {
                 if (row.mustWakeAll()) {
                     rowsWithUnreliableQueue.add(row);
                     wakeUps.add(new WakeUp(
-                            SharedWakeUps.EVERYBODY, request.resource(), row.waiterState() == LeaseRow.UNQUEUED_WAITER));
+                            SharedWakeUps.EVERYBODY,
+                            request.resource(),
+                            row.waiterState() == LeaseRow.UNQUEUED_WAITER));
                 }
             } else {
                 responses.add(busy(row));
                 if (!row.next().equals(claim.owner())) {
                     toEnqueue.add(waiter);
-                } else if (wakeUpsReachAllInstances && row.isHeld() && !row.owner().equals(notifiedHolders.put(waiter, row.owner()))) {
+                } else if (wakeUpsReachAllInstances
+                        && row.isHeld()
+                        && !row.owner().equals(notifiedHolders.put(waiter, row.owner()))) {
                     wakeUps.add(new WakeUp(
                             LeaseRow.parseProcess(row.owner()), request.resource(), !LeaseRow.canDecrypt(row.owner())));
                 }

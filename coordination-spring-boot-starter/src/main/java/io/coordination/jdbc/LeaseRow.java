@@ -18,7 +18,8 @@ import java.time.temporal.ChronoUnit;
  * @param waiterState 0 if no other ticket is waiting; otherwise {@link #UNQUEUED_WAITER}, {@link #QUEUE_UNRELIABLE}, or a value of at
  *     least {@link #QUEUED}
  */
-record LeaseRow(String id, String owner, String thread, long tokenBase, long remainingMicros, String next, int waiterState) {
+record LeaseRow(
+        String id, String owner, String thread, long tokenBase, long remainingMicros, String next, int waiterState) {
 
     /** How long a free lock stays reserved for the next ticket, in microseconds. */
     static final long RESERVATION_MICROS = 250_000;

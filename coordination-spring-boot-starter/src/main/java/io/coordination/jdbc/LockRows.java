@@ -175,7 +175,8 @@ final class LockRows {
                 .add(", ")
                 .add(buildAssignment("next_owner", handOvers, change -> new Sql("?", change.next())))
                 .add(", ")
-                .add(buildAssignment("next_ticket", handOvers, change -> new Sql("?", LeaseRow.timeMicros(change.next()))))
+                .add(buildAssignment(
+                        "next_ticket", handOvers, change -> new Sql("?", LeaseRow.timeMicros(change.next()))))
                 .add(", ")
                 .add(buildAssignment("others_wait", handOvers, change -> new Sql("?", change.othersWait())))
                 .add(" where ")
@@ -247,8 +248,9 @@ final class LockRows {
 
     /** @param condition a condition on the id column */
     Map<String, LeaseRow> read(JdbcOperations jdbc, Sql condition) {
-        Sql select =
-                new Sql("select " + LeaseRow.columns(now) + " from " + dialect.tableReferenceById(table) + " where ").add(condition);
+        Sql select = new Sql(
+                        "select " + LeaseRow.columns(now) + " from " + dialect.tableReferenceById(table) + " where ")
+                .add(condition);
         return rowsById(dialect.query(jdbc, select, LeaseRow::mapRow));
     }
 

@@ -90,7 +90,8 @@ record MySqlDialect() implements Dialect {
         } else {
             jdbc.update(upsert.text(), upsert.values());
         }
-        Sql select = new Sql("select " + LeaseRow.columns(now()) + " from " + tableReferenceById(rules.table()) + " where ")
+        Sql select = new Sql(
+                        "select " + LeaseRow.columns(now()) + " from " + tableReferenceById(rules.table()) + " where ")
                 .add(in("id", claims.stream().map(Claim::id).toList()));
         return query(jdbc, select, LeaseRow::mapRow);
     }

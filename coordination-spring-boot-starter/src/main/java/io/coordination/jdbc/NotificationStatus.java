@@ -37,7 +37,9 @@ final class NotificationStatus {
      * immediately.
      */
     void awaitFirstTest() {
-        firstTestDone.completeOnTimeout(false, FIRST_TEST_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+        firstTestDone
+                .completeOnTimeout(false, FIRST_TEST_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     void markAvailable() {

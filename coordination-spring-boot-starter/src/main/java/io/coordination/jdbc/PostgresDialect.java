@@ -255,7 +255,8 @@ record PostgresDialect() implements Dialect {
 
     @Override
     public List<String> beginStatements(Commit commit) {
-        return Stream.concat(beginBulkStatements().stream(), settingStatements(commit).stream()).toList();
+        return Stream.concat(beginBulkStatements().stream(), settingStatements(commit).stream())
+                .toList();
     }
 
     @Override

@@ -40,7 +40,8 @@ final class PostgresMailbox implements Mailbox {
     @Override
     public void send(List<Packet> packets) {
         hasSent.set(true);
-        String[] channels = packets.stream().map(packet -> channelName(packet.to())).toArray(String[]::new);
+        String[] channels =
+                packets.stream().map(packet -> channelName(packet.to())).toArray(String[]::new);
         String[] payloads = packets.stream().map(Packet::text).toArray(String[]::new);
         Object unused = database.run(jdbc -> jdbc.queryForList(
                 "select count(pg_notify(channel, packet)) from unnest(cast(? as text[]), cast(? as text[])) as packets(channel, packet)",

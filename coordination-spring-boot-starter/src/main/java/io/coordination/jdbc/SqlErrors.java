@@ -124,6 +124,8 @@ final class SqlErrors {
     }
 
     static @Nullable SQLException sqlCause(@Nullable Throwable failure) {
-        return failure == null || failure instanceof SQLException ? (SQLException) failure : sqlCause(failure.getCause());
+        return failure == null || failure instanceof SQLException
+                ? (SQLException) failure
+                : sqlCause(failure.getCause());
     }
 }

@@ -40,7 +40,8 @@ final class Statements {
     }
 
     /** Runs statements in one transaction, on a connection in auto-commit mode. */
-    static <T> T runInTransaction(JdbcTemplate jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
+    static <T> T runInTransaction(
+            JdbcTemplate jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
         try {
             begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)));

@@ -26,7 +26,8 @@ import org.springframework.jdbc.support.rowset.ResultSetWrappingSqlRowSetMetaDat
 record TableFormat(Dialect dialect, String application, Charset charset) {
 
     private static final String IDENTIFIER_REGEX = "[A-Za-z_][A-Za-z0-9_]{0,62}";
-    private static final Pattern TABLE_NAME_PATTERN = Pattern.compile("(?:" + IDENTIFIER_REGEX + "\\.)?" + IDENTIFIER_REGEX);
+    private static final Pattern TABLE_NAME_PATTERN =
+            Pattern.compile("(?:" + IDENTIFIER_REGEX + "\\.)?" + IDENTIFIER_REGEX);
 
     /** Validates a table name. The name is embedded in SQL statements, so it must be a plain identifier. */
     static void requireValidName(String table, String kind) {

@@ -95,6 +95,7 @@ final class WakeUpEncryption {
     }
 
     private List<String> readKey(JdbcOperations jdbc) {
-        return jdbc.query("select lock_key from " + table + " where id = ?", (row, number) -> row.getString(1), KEY_ROW_ID);
+        return jdbc.query(
+                "select lock_key from " + table + " where id = ?", (row, number) -> row.getString(1), KEY_ROW_ID);
     }
 }

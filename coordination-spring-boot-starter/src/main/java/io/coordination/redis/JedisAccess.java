@@ -98,7 +98,8 @@ final class JedisAccess {
                     try (AbstractPipeline pipeline = openPipeline(cluster)) {
                         invocations.forEach(invocation -> responses.put(
                                 invocation,
-                                pipeline.evalsha(script.redisScript().getSha1(), invocation.keys(), invocation.arguments())));
+                                pipeline.evalsha(
+                                        script.redisScript().getSha1(), invocation.keys(), invocation.arguments())));
                     }
                 }
             } catch (RuntimeException failure) {

@@ -69,7 +69,8 @@ final class LeaseScripts implements LeaseBatches {
         if (!connections.mainDriver().isCluster()) {
             return runAcquireScript(SEARCH_PERMITS, requests, Claims::searchArguments);
         }
-        List<CompletableFuture<AcquireAnswer>> answers = runAcquireScript(SEARCH_PERMITS, requests, Claims::singleKeySearchArguments);
+        List<CompletableFuture<AcquireAnswer>> answers =
+                runAcquireScript(SEARCH_PERMITS, requests, Claims::singleKeySearchArguments);
         return IntStream.range(0, requests.size())
                 .mapToObj(i -> answers.get(i).thenCompose(answer -> tryOtherPermits(requests.get(i), answer)))
                 .toList();
@@ -107,7 +108,10 @@ final class LeaseScripts implements LeaseBatches {
             result = result.thenCompose(previous -> previous instanceof AcquireAnswer.PermitGranted
                     ? CompletableFuture.completedFuture(previous)
                     : isFree.thenCompose(available -> available
-                            ? runAcquireScript(SEARCH_PERMITS, List.of(withFirstPermit(otherPermit, request)), Claims::singleKeySearchArguments)
+                            ? runAcquireScript(
+                                            SEARCH_PERMITS,
+                                            List.of(withFirstPermit(otherPermit, request)),
+                                            Claims::singleKeySearchArguments)
                                     .get(0)
                             : CompletableFuture.completedFuture(previous)));
         }
@@ -133,9 +137,9 @@ final class LeaseScripts implements LeaseBatches {
                 releases.add(new LeaseRelease(grantedResource, request.ticket()));
                 results.set(
                         i,
-                        CompletableFuture.failedFuture(new IllegalStateException(
-                                "Only " + acknowledged + " of " + replicas + " replicas acknowledged the lease on "
-                                        + grantedResource + ", so it was released. See coordination.redis.wait-replicas.")));
+                        CompletableFuture.failedFuture(new IllegalStateException("Only " + acknowledged + " of "
+                                + replicas + " replicas acknowledged the lease on " + grantedResource
+                                + ", so it was released. See coordination.redis.wait-replicas.")));
             }
         }
         release(releases).forEach(RedisDriver::await);
@@ -188,7 +192,10 @@ final class LeaseScripts implements LeaseBatches {
                 LeaseRelease::resource,
                 release -> List.of(release.ticket().toString()));
         return answers(
-                releases, invocations, run(connections.mainDriver(), RELEASE, invocations), (release, answer) -> RELEASED);
+                releases,
+                invocations,
+                run(connections.mainDriver(), RELEASE, invocations),
+                (release, answer) -> RELEASED);
     }
 
     /**

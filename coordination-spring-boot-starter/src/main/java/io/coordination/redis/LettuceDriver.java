@@ -66,20 +66,23 @@ final class LettuceDriver implements RedisDriver {
 
     @Override
     public List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations) {
-        CompletableFuture<List<CompletableFuture<List<?>>>> sent = activeConnection().handle((activeConnection, failure) -> {
-            if (failure != null) {
-                throw translate(cause(failure));
-            }
-            return run(activeConnection, script, invocations);
-        });
+        CompletableFuture<List<CompletableFuture<List<?>>>> sent = activeConnection()
+                .handle((activeConnection, failure) -> {
+                    if (failure != null) {
+                        throw translate(cause(failure));
+                    }
+                    return run(activeConnection, script, invocations);
+                });
         return IntStream.range(0, invocations.size())
                 .mapToObj(i -> sent.thenCompose(replies -> replies.get(i)))
                 .toList();
     }
 
-    private List<CompletableFuture<List<?>>> run(OpenConnection activeConnection, Script script, List<Invocation> invocations) {
-        List<CompletableFuture<List<Object>>> sent =
-                invocations.stream().map(element -> send(activeConnection, script, element)).toList();
+    private List<CompletableFuture<List<?>>> run(
+            OpenConnection activeConnection, Script script, List<Invocation> invocations) {
+        List<CompletableFuture<List<Object>>> sent = invocations.stream()
+                .map(element -> send(activeConnection, script, element))
+                .toList();
         Object unused = withTimeout(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
                 .whenComplete((ignored, failure) -> {
                     if (failure instanceof TimeoutException) {
@@ -91,14 +94,17 @@ final class LettuceDriver implements RedisDriver {
                 .toList();
     }
 
-    private static CompletableFuture<List<Object>> send(OpenConnection activeConnection, Script script, Invocation invocation) {
+    private static CompletableFuture<List<Object>> send(
+            OpenConnection activeConnection, Script script, Invocation invocation) {
         byte[][] keys = encode(invocation.keys());
         byte[][] arguments = encode(invocation.arguments());
-        return activeConnection.commands()
+        return activeConnection
+                .commands()
                 .<List<Object>>evalsha(script.redisScript().getSha1(), ScriptOutputType.MULTI, keys, arguments)
                 .toCompletableFuture()
                 .exceptionallyCompose(failure -> failure instanceof RedisNoScriptException
-                        ? activeConnection.commands()
+                        ? activeConnection
+                                .commands()
                                 .eval(script.redisScript().getScriptAsString(), ScriptOutputType.MULTI, keys, arguments)
                         : CompletableFuture.failedFuture(failure));
     }
@@ -110,7 +116,8 @@ final class LettuceDriver implements RedisDriver {
                 activeConnection.commands() instanceof RedisAdvancedClusterAsyncCommands<byte[], byte[]> cluster
                         ? cluster.upstream().commands().info(section).stream()
                         : Stream.of(activeConnection.commands().info(section));
-        return replies.map(reply -> Converters.toProperties(await(activeConnection, reply))).toList();
+        return replies.map(reply -> Converters.toProperties(await(activeConnection, reply)))
+                .toList();
     }
 
     @Override
@@ -124,7 +131,10 @@ final class LettuceDriver implements RedisDriver {
         // A script that Redis has not cached yet is resent, and would otherwise arrive after the WAIT
         replies.forEach(reply -> reply.handle((result, failure) -> true).join());
         return new ReplicatedReplies(
-                replies, await(activeConnection, activeConnection.commands().waitForReplication(replicas, REPLICATION_TIMEOUT.toMillis())));
+                replies,
+                await(
+                        activeConnection,
+                        activeConnection.commands().waitForReplication(replicas, REPLICATION_TIMEOUT.toMillis())));
     }
 
     @Override

@@ -69,7 +69,9 @@ public final class RedisJobStore implements JobStore {
     }
 
     private List<String> readFields(String fieldPrefix, List<String> jobs) {
-        return redis.call(READ, keys, jobs.stream().map(job -> fieldPrefix + job).toArray(String[]::new)).stream()
+        return redis
+                .call(READ, keys, jobs.stream().map(job -> fieldPrefix + job).toArray(String[]::new))
+                .stream()
                 .map(String::valueOf)
                 .toList();
     }

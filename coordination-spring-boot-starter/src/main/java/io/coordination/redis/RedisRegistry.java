@@ -61,15 +61,16 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
         for (int i = 0; i + 1 < reply.size(); i += 2) {
             // A later version may add lines
             String[] lines = Arrays.copyOf(String.valueOf(reply.get(i + 1)).split("\n"), 4);
-            registrations.add(new StoredRegistration(String.valueOf(reply.get(i)), lines[2], lines[3], lines[0], lines[1]));
+            registrations.add(
+                    new StoredRegistration(String.valueOf(reply.get(i)), lines[2], lines[3], lines[0], lines[1]));
         }
         return reader.read(registrations);
     }
 
     @Override
     public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
-        List<?> lines =
-                redis.call(RESERVE, List.of(reservationKeyPrefix + nodeId), claimant, Long.toString(lifetime.toMillis()));
+        List<?> lines = redis.call(
+                RESERVE, List.of(reservationKeyPrefix + nodeId), claimant, Long.toString(lifetime.toMillis()));
         return new Reservation(String.valueOf(lines.get(0)), Long.parseLong(String.valueOf(lines.get(1))));
     }
 

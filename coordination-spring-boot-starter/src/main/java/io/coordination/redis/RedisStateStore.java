@@ -56,7 +56,9 @@ public final class RedisStateStore implements SharedStateStore {
                 columnText(row, 3),
                 columnText(row, 4),
                 columnText(row, 5),
-                targetState.isEmpty() ? null : new Pending(targetState, Duration.of(Long.parseLong(columnText(row, 7)), ChronoUnit.MICROS)));
+                targetState.isEmpty()
+                        ? null
+                        : new Pending(targetState, Duration.of(Long.parseLong(columnText(row, 7)), ChronoUnit.MICROS)));
     }
 
     @Override
@@ -118,7 +120,8 @@ public final class RedisStateStore implements SharedStateStore {
         if (eviction.mayHaveEvictedStates()) {
             throw new IllegalStateException("Redis has no state for " + machine + " [" + key
                     + "] and may have evicted it: its maxmemory-policy is " + eviction.policy() + ", and "
-                    + eviction.evictedKeys() + " keys have been evicted. Set the policy to noeviction and restore the missing"
+                    + eviction.evictedKeys()
+                    + " keys have been evicted. Set the policy to noeviction and restore the missing"
                     + " states. Then run CONFIG RESETSTAT to allow new states.");
         }
     }

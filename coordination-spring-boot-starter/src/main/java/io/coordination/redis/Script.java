@@ -20,11 +20,11 @@ record Script(RedisScript<List> redisScript) {
     }
 
     private static String readFile(String name) {
-        ClassPathResource readFile = new ClassPathResource("io/coordination/redis/" + name + ".lua");
+        ClassPathResource resource = new ClassPathResource("io/coordination/redis/" + name + ".lua");
         try {
-            return readFile.getContentAsString(StandardCharsets.UTF_8);
+            return resource.getContentAsString(StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("The script " + readFile + " could not be read.", e);
+            throw new UncheckedIOException("The script " + resource + " could not be read.", e);
         }
     }
 }

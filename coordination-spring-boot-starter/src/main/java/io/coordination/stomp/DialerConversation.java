@@ -9,7 +9,8 @@ final class DialerConversation implements Conversation {
 
     private static final String PROOF_RECEIPT = "proof";
 
-    private static final StompFrame BUNDLE_FRAME = StompFrame.of(StompCommand.SEND).with("destination", Bundle.DESTINATION);
+    private static final StompFrame BUNDLE_FRAME =
+            StompFrame.of(StompCommand.SEND).with("destination", Bundle.DESTINATION);
 
     private final String host;
     private volatile boolean isAccepted;

@@ -52,7 +52,8 @@ final class FrameMapper {
         } else if (frame instanceof Frame.Pong pong) {
             return createFrame(command, PONG).with(ECHO_HEADER, pong.echo()).with(WALL_CLOCK_HEADER, pong.wallMicros());
         } else if (frame instanceof Frame.Refused refused) {
-            return createFrame(command, REFUSED).withText(TextSanitizer.truncate(refused.reason(), Limits.MAX_REASON_LENGTH));
+            return createFrame(command, REFUSED)
+                    .withText(TextSanitizer.truncate(refused.reason(), Limits.MAX_REASON_LENGTH));
         }
         throw new IllegalArgumentException(
                 "This end of a link must not send " + frame.getClass().getSimpleName() + ".");

@@ -162,7 +162,8 @@ final class FrameReader {
         } else if (bodyLength < 0
                 && value <= end
                 && Arrays.equals(buffer, lineStart, value, CONTENT_LENGTH, 0, CONTENT_LENGTH.length)) {
-            bodyLength = parseContentLength(new String(buffer, value, end - value, StandardCharsets.ISO_8859_1).strip());
+            bodyLength =
+                    parseContentLength(new String(buffer, value, end - value, StandardCharsets.ISO_8859_1).strip());
         }
         lineStart = size;
     }

@@ -73,7 +73,8 @@ record HttpHead(String firstLine, List<String> headers) {
         }
 
         private void validateCharacter(char character) throws BadInputException {
-            boolean isControl = (character < ' ' && character != '\t' && character != '\r' && character != '\n') || character == 0x7f;
+            boolean isControl = (character < ' ' && character != '\t' && character != '\r' && character != '\n')
+                    || character == 0x7f;
             if (++size > Limits.MAX_HEAD_BYTES) {
                 throw new BadInputException(
                         Cause.TOO_LARGE, "its headers have more than " + Limits.MAX_HEAD_BYTES + " bytes");

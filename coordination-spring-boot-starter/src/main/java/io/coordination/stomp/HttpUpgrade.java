@@ -101,7 +101,9 @@ final class HttpUpgrade {
         requireHttp11(firstLine(response, STATUS_LINE));
         require(response.singleValue("Upgrade").equalsIgnoreCase("websocket"), "Upgrade must be websocket");
         require(containsToken(response, "Connection", "upgrade"), "Connection must list Upgrade");
-        require(response.singleValue("Sec-WebSocket-Accept").equals(computeAcceptKey(key)), "Sec-WebSocket-Accept must match the key");
+        require(
+                response.singleValue("Sec-WebSocket-Accept").equals(computeAcceptKey(key)),
+                "Sec-WebSocket-Accept must match the key");
         require(
                 response.elements("Sec-WebSocket-Extensions").isEmpty(),
                 "there must be no extension, as none was requested");

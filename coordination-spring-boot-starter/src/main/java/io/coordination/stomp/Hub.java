@@ -101,7 +101,9 @@ final class Hub {
             }
         } catch (IOException e) {
             if (server.isOpen()) {
-                LOG.warn("An incoming connection could not be accepted: {}. Retrying in one second.", TextSanitizer.failure(e));
+                LOG.warn(
+                        "An incoming connection could not be accepted: {}. Retrying in one second.",
+                        TextSanitizer.failure(e));
                 pauseAccepting(key, ACCEPT_RETRY_DELAY);
             }
         }
@@ -154,7 +156,8 @@ final class Hub {
         IncomingRequest(Connection connection) {
             this.connection = connection;
             connection.schedule(Limits.CONNECT_TIMEOUT, () -> {
-                reportRefusal(Cause.TOO_LATE, "it sent no request within " + Limits.CONNECT_TIMEOUT.toSeconds() + " s.");
+                reportRefusal(
+                        Cause.TOO_LATE, "it sent no request within " + Limits.CONNECT_TIMEOUT.toSeconds() + " s.");
                 connection.close();
             });
         }
@@ -187,7 +190,9 @@ final class Hub {
                 respond(HttpUpgrade.response(request));
                 // If the write failed, a pipe opened now would never be notified of the failure
                 if (!connection.isClosed()) {
-                    pipes.open(new StompPipe(connection, false, new HubConversation(), acceptor.accept(), loop), remainingBytes);
+                    pipes.open(
+                            new StompPipe(connection, false, new HubConversation(), acceptor.accept(), loop),
+                            remainingBytes);
                 }
             }
         }

@@ -251,8 +251,9 @@ final class HubConversation implements Conversation {
         String number = message.headers().get(FrameMapper.NUMBER_HEADER);
         Subscription subscription = subscription(destination);
         if (subscription == null && number != null) {
-            throw new IllegalArgumentException("There is data for " + destination
-                    + ", to which the other end has not subscribed. Subscribe to " + FrameMapper.ALL_DESTINATIONS + ".");
+            throw new IllegalArgumentException(
+                    "There is data for " + destination + ", to which the other end has not subscribed. Subscribe to "
+                            + FrameMapper.ALL_DESTINATIONS + ".");
         } else if (subscription == null) {
             return List.of();
         } else if (number != null) {

@@ -34,7 +34,8 @@ final class PendingConnections {
             ". If this continues, restrict access to coordination.peers.port to the instances.";
 
     /** @param source the remote address, or empty for an outgoing connection */
-    private record PendingConnection(Connection connection, MeteredSocket socket, Optional<InetAddress> source, long createdAt) {}
+    private record PendingConnection(
+            Connection connection, MeteredSocket socket, Optional<InetAddress> source, long createdAt) {}
 
     /**
      * The pending connections, oldest first. An entry is removed by the thread that closes its connection or accepts
@@ -63,8 +64,9 @@ final class PendingConnections {
             return Duration.ZERO;
         }
         PendingConnection next = nextToEvict(snapshot);
-        Duration remaining =
-                next.source.isEmpty() ? Limits.EVICTION_GRACE_PERIOD : Limits.EVICTION_GRACE_PERIOD.minusNanos(System.nanoTime() - next.createdAt);
+        Duration remaining = next.source.isEmpty()
+                ? Limits.EVICTION_GRACE_PERIOD
+                : Limits.EVICTION_GRACE_PERIOD.minusNanos(System.nanoTime() - next.createdAt);
         if (remaining.compareTo(Duration.ZERO) <= 0) {
             return Duration.ZERO;
         }

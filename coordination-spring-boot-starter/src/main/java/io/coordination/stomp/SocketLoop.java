@@ -100,7 +100,8 @@ final class SocketLoop implements Executor, AutoCloseable {
     }
 
     /** Registers a channel with the selector. Must be called on the loop thread. */
-    SelectionKey register(SelectableChannel channel, int interestOps, SocketHandler handler) throws ClosedChannelException {
+    SelectionKey register(SelectableChannel channel, int interestOps, SocketHandler handler)
+            throws ClosedChannelException {
         return channel.register(selector, interestOps, handler);
     }
 

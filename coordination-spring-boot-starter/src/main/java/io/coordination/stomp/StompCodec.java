@@ -62,7 +62,9 @@ final class StompCodec {
         for (int i = 0; command.hasEscapedHeaders() && i < text.length(); i++) {
             char next = text.charAt(i);
             if (next == '\\' || next == ':' || next == '\r' || next == '\n') {
-                target.append(text, unescaped, i).append('\\').append(ESCAPE_CODES.charAt(SPECIAL_CHARACTERS.indexOf(next)));
+                target.append(text, unescaped, i)
+                        .append('\\')
+                        .append(ESCAPE_CODES.charAt(SPECIAL_CHARACTERS.indexOf(next)));
                 unescaped = i + 1;
             }
         }

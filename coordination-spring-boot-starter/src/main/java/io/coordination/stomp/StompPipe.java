@@ -157,7 +157,8 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         if (pendingReplies.get() >= Limits.MAX_PENDING_REPLIES) {
             throw new BadInputException(
                     Cause.TOO_MANY,
-                    "The client requests receipts but does not read them: " + Limits.MAX_PENDING_REPLIES + " are pending.");
+                    "The client requests receipts but does not read them: " + Limits.MAX_PENDING_REPLIES
+                            + " are pending.");
         }
         reply(packer.pack(frame, usesTextMessages));
     }

@@ -130,7 +130,9 @@ final class WebSocketCodec {
         maskingKey = masked ? Integer.reverseBytes(head.getInt(head.position() - Integer.BYTES)) : 0;
         head.clear();
         require((firstByte & RESERVED) == 0, "a frame sets the bits of an extension that was not negotiated");
-        require(masked == expectsMaskedFrames, expectsMaskedFrames ? "a client frame is not masked" : "a server frame is masked");
+        require(
+                masked == expectsMaskedFrames,
+                expectsMaskedFrames ? "a client frame is not masked" : "a server frame is masked");
         require(remaining >= 0, "a frame has a negative length");
         if (opcode >= CLOSE) {
             require(opcode <= PONG, "a frame has the unknown opcode " + opcode);

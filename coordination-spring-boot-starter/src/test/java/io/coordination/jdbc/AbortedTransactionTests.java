@@ -56,13 +56,16 @@ class AbortedTransactionTests {
                     "paid",
                     transition -> transition
                             .on("pay")
-                            .then("charge", context -> chargeCount.incrementAndGet(), context -> chargeCount.decrementAndGet()))
+                            .then(
+                                    "charge",
+                                    context -> chargeCount.incrementAndGet(),
+                                    context -> chargeCount.decrementAndGet()))
             .transition(
                     "open",
                     "paid",
                     transition -> transition
                             .on("pay later")
-                            .then("charge", context -> charge())
+                            .then("charge", context -> chargeAndAssertConflict())
                             .recover(Duration.ofHours(1), context -> chargeCount.decrementAndGet()))
             .build();
 
@@ -200,7 +203,7 @@ class AbortedTransactionTests {
     }
 
     /** Charges, and verifies that other callers can see that the actions have started, as they would after a crash. */
-    private void charge() {
+    private void chargeAndAssertConflict() {
         chargeCount.incrementAndGet();
         assertThat(CompletableFuture.supplyAsync(() -> fire(states.of(order, runId), "reserve"))
                         .join()

@@ -41,8 +41,8 @@ class BlockedRowTests {
             LeaseBatches batches = new JdbcLeaseStore(connections, table, Duration.ofSeconds(60), null).batches();
             batches.acquire(requests);
             JdbcTemplate operatorJdbc = new JdbcTemplate(new SingleConnectionDataSource(operatorConnection, true));
-            String id =
-                    operatorJdbc.queryForObject("select id from " + table.name() + " where lock_key = '3'", String.class);
+            String id = operatorJdbc.queryForObject(
+                    "select id from " + table.name() + " where lock_key = '3'", String.class);
             operatorConnection.setAutoCommit(false);
             operatorJdbc.update("update " + table.name() + " set thread = 'operator' where id = ?", id);
 

@@ -306,7 +306,8 @@ class CallersTransactionTests {
 
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
-                test.leaseStore.release(Resource.of("seat", key), request(key, 1).ticket());
+                test.leaseStore.release(
+                        Resource.of("seat", key), request(key, 1).ticket());
             }
 
             @Override
@@ -332,7 +333,8 @@ class CallersTransactionTests {
             void prepare(CallersTransactionTests test, String key) throws Exception {
                 ACQUIRE.run(test, key);
                 test.externalJdbc.update(
-                        "update " + test.lockTable.name() + " set lease_until = 0, token_base = 0 where lock_key = ?", key);
+                        "update " + test.lockTable.name() + " set lease_until = 0, token_base = 0 where lock_key = ?",
+                        key);
             }
 
             @Override
@@ -379,7 +381,8 @@ class CallersTransactionTests {
             @Override
             void run(CallersTransactionTests test, String key) {
                 pay(test.states.of(
-                        orderWithCharge(context -> test.chargedKeys.add(key), context -> test.chargedKeys.remove(key)), key));
+                        orderWithCharge(context -> test.chargedKeys.add(key), context -> test.chargedKeys.remove(key)),
+                        key));
             }
 
             @Override

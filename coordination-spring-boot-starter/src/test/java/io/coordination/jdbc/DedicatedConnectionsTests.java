@@ -58,8 +58,9 @@ class DedicatedConnectionsTests {
     private static final LockTable TABLE = new LockTable("dedicated");
     private static final String SET_SEARCH_PATH = "set search_path to hidden";
     private static final JdbcTemplate ADMIN = new JdbcTemplate(RealDatabase.POSTGRESQL.dataSource());
-    private static final String URL =
-            ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooledDataSource()).getURL().replaceFirst("\\?.*", "");
+    private static final String URL = ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooledDataSource())
+            .getURL()
+            .replaceFirst("\\?.*", "");
 
     private final String user = "user_" + UUID.randomUUID().toString().substring(0, 8);
     private final List<AutoCloseable> resourcesToClose = new ArrayList<>();
@@ -106,12 +107,13 @@ class DedicatedConnectionsTests {
                         })),
                 Named.of(
                         "lazy and transaction-aware proxies",
-                        test -> new TransactionAwareDataSourceProxy(new LazyConnectionDataSourceProxy(test.createHikariPool()))),
+                        test -> new TransactionAwareDataSourceProxy(
+                                new LazyConnectionDataSourceProxy(test.createHikariPool()))),
                 Named.of("an AOP proxy", test -> (DataSource) new ProxyFactory(test.createHikariPool()).getProxy()),
                 Named.of("routing with a default", DedicatedConnectionsTests::routing),
                 Named.of("Tomcat", DedicatedConnectionsTests::createTomcatPool),
                 Named.of("DBCP", DedicatedConnectionsTests::createDbcpPool),
-                Named.of("c3p0", DedicatedConnectionsTests::c3p0),
+                Named.of("c3p0", DedicatedConnectionsTests::createC3p0Pool),
                 Named.of("Druid", DedicatedConnectionsTests::createDruidPool));
     }
 
@@ -284,7 +286,7 @@ class DedicatedConnectionsTests {
         return pool;
     }
 
-    private DataSource c3p0() {
+    private DataSource createC3p0Pool() {
         ComboPooledDataSource pool = new ComboPooledDataSource();
         pool.setJdbcUrl(URL + "?currentSchema=hidden");
         pool.setUser(user);

@@ -269,13 +269,15 @@ class DurableMessagesTests {
         Outbox bulkOutbox = new JdbcOutbox(bulkDataSource, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
         ProcessId slowInstance = new ProcessId("slow", 1);
         ProcessId otherInstance = new ProcessId("other", 1);
-        List<Row> rows =
-                List.of(bulkOutbox.add(slowInstance, TOPIC, Body.of(new byte[1])), bulkOutbox.add(slowInstance, TOPIC, Body.of(new byte[1])));
+        List<Row> rows = List.of(
+                bulkOutbox.add(slowInstance, TOPIC, Body.of(new byte[1])),
+                bulkOutbox.add(slowInstance, TOPIC, Body.of(new byte[1])));
 
         assertThat(bulkOutbox.claim(
                         rows, otherInstance, List.of(new MessageId(otherInstance, 1), new MessageId(otherInstance, 2))))
                 .hasSize(2);
-        assertThat(bulkOutbox.claim(rows, slowInstance, List.of(new MessageId(slowInstance, 1), new MessageId(slowInstance, 2))))
+        assertThat(bulkOutbox.claim(
+                        rows, slowInstance, List.of(new MessageId(slowInstance, 1), new MessageId(slowInstance, 2))))
                 .isEmpty();
         bulkOutbox.remove(rows.stream().map(Row::key).toList());
     }
@@ -318,7 +320,10 @@ class DurableMessagesTests {
                 long now = time.nanos();
                 boolean isScanInterval = nanos <= now + Duration.ofSeconds(2).toNanos();
                 return systemScheduler.at(
-                        isScanInterval ? Math.min(nanos, now + Duration.ofMillis(50).toNanos()) : nanos, task);
+                        isScanInterval
+                                ? Math.min(nanos, now + Duration.ofMillis(50).toNanos())
+                                : nanos,
+                        task);
             }
 
             @Override

@@ -52,14 +52,14 @@ class DurableTopicsTests {
         shop = new DurableInstances(database);
     }
 
-    private Subscriber<String> mails() {
+    private Subscriber<String> mailSubscriber() {
         return perInstanceSubscriber("mails", message -> mailed.add(message.payload()));
     }
 
     @Test
     void everyInstanceReceivesAllMessagesInOrder() {
         List<ReceivedMessage<String>> receivedByOther = new CopyOnWriteArrayList<>();
-        Instance instance = shop.start("a", mails());
+        Instance instance = shop.start("a", mailSubscriber());
         shop.start("b", perInstanceSubscriber("mails", receivedByOther::add));
         List<String> orders = orders(200, 1);
 
@@ -82,7 +82,8 @@ class DurableTopicsTests {
 
     @Test
     void backlogIsRetainedUntilListenerIsRetired() {
-        Instance worker = shop.start("worker", mails(), oncePerApplicationSubscriber("shipping", message -> {}));
+        Instance worker =
+                shop.start("worker", mailSubscriber(), oncePerApplicationSubscriber("shipping", message -> {}));
         Instance web = shop.start("web", perInstanceSubscriber("prices", message -> {}));
         assertThatIllegalStateException()
                 .isThrownBy(() -> web.listeners().retire(TOPIC, "mails"))
@@ -97,7 +98,7 @@ class DurableTopicsTests {
                         web.listeners().retire(TOPIC, "shipping"),
                         web.listeners().retire(TOPIC, "shipping")))
                 .containsExactly(true, false);
-        shop.start("another worker", mails());
+        shop.start("another worker", mailSubscriber());
         shop.awaitEmptyTables();
         assertThat(mailed).isEqualTo(orders(3, 1));
     }
@@ -114,7 +115,7 @@ class DurableTopicsTests {
         }
         job.publish("kept");
 
-        shop.start("worker", mails());
+        shop.start("worker", mailSubscriber());
 
         shop.awaitEmptyTables();
         assertThat(mailed).containsExactly("kept");
@@ -122,9 +123,12 @@ class DurableTopicsTests {
 
     @Test
     void restartedInstanceWithInboxCatchesUpWithoutDuplicates() {
-        Subscriber<String> exactlyOnceSubscriber = mails().withOptions(SubscriberOptions.defaults()
-                .withInbox(new JdbcInbox(
-                        shop.dataSource, new JdbcTransactionManager(shop.dataSource), "a of " + shop.application)));
+        Subscriber<String> exactlyOnceSubscriber = mailSubscriber()
+                .withOptions(SubscriberOptions.defaults()
+                        .withInbox(new JdbcInbox(
+                                shop.dataSource,
+                                new JdbcTransactionManager(shop.dataSource),
+                                "a of " + shop.application)));
         Instance other = shop.start("b", perInstanceSubscriber("mails", message -> {}));
         Instance beforeRestart = shop.start("a", exactlyOnceSubscriber);
         other.publish("first");
@@ -153,11 +157,14 @@ class DurableTopicsTests {
                 .hasSize(1);
         failing.close();
 
-        KeptDeadLetters keptDeadLetters = shop.start("new", mails()).keptDeadLetters();
+        KeptDeadLetters keptDeadLetters = shop.start("new", mailSubscriber()).keptDeadLetters();
         assertThat(keptDeadLetters.letters())
                 .singleElement()
                 .satisfies(letter -> assertThat(letter.cause()).hasMessageContaining("The mail server"));
-        keptDeadLetters.redeliver(keptDeadLetters.letters().get(0)).toCompletableFuture().join();
+        keptDeadLetters
+                .redeliver(keptDeadLetters.letters().get(0))
+                .toCompletableFuture()
+                .join();
 
         shop.awaitEmptyTables();
         assertThat(mailed).containsExactly("order");
@@ -179,7 +186,7 @@ class DurableTopicsTests {
         staging.publish("from staging");
         eventually(() -> assertThat(stagingMessages).isNotEmpty());
         shop.cluster = "production";
-        shop.start("worker", mails());
+        shop.start("worker", mailSubscriber());
 
         eventually(() -> assertThat(mailed).containsExactlyInAnyOrder("left in the outbox", "in the log"));
         assertThat(stagingMessages).containsExactly("from staging");
@@ -201,7 +208,9 @@ class DurableTopicsTests {
                 .toList();
         assertThat(legacyOutbox.claim(rows.subList(0, 10), owner, ids)).hasSize(10);
         Instance first = shop.start(
-                "first", mails(), oncePerApplicationSubscriber("shipping", message -> shop.ship(message.payload())));
+                "first",
+                mailSubscriber(),
+                oncePerApplicationSubscriber("shipping", message -> shop.ship(message.payload())));
 
         // The broadcast of the message also arrives, before or after the takeover
         for (int attempt = 0; attempt < 2; attempt++) {

@@ -45,7 +45,8 @@ class EncryptedWakeUpsTests {
     private final LockTable table = StoppedClock.newTable(database);
     private final List<Instance> instances = new ArrayList<>();
     private final Connection unprivilegedConnection = connectWithoutPrivileges();
-    private final JdbcTemplate unprivilegedJdbc = new JdbcTemplate(new SingleConnectionDataSource(unprivilegedConnection, true));
+    private final JdbcTemplate unprivilegedJdbc =
+            new JdbcTemplate(new SingleConnectionDataSource(unprivilegedConnection, true));
     private final Instance holder = new Instance("holder");
     private final Instance first = new Instance("first");
     private final Instance second = new Instance("second");
@@ -180,7 +181,8 @@ class EncryptedWakeUpsTests {
         String endMarker = SharedWakeUps.text(SharedWakeUps.EVERYBODY, holder.sendMarker());
         List<String> payloads = new ArrayList<>();
         while (!payloads.contains(endMarker)) {
-            for (PGNotification item : unprivilegedConnection.unwrap(PGConnection.class).getNotifications(1_000)) {
+            for (PGNotification item :
+                    unprivilegedConnection.unwrap(PGConnection.class).getNotifications(1_000)) {
                 payloads.add(item.getParameter());
             }
         }

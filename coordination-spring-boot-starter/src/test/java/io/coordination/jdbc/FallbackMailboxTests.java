@@ -87,7 +87,8 @@ class FallbackMailboxTests {
     }
 
     private void createTable() {
-        RealDatabase.runScript(database, MailboxTable.SCRIPT, sql -> sql.replace(MailboxTable.DEFAULT_NAME, table.name()));
+        RealDatabase.runScript(
+                database, MailboxTable.SCRIPT, sql -> sql.replace(MailboxTable.DEFAULT_NAME, table.name()));
     }
 
     private static void awaitReceiving(PostgresWakeUps wakeUps, boolean expected) {
@@ -111,7 +112,8 @@ class FallbackMailboxTests {
         awaitListening(direct);
         awaitReceiving(behindPooler, false);
         pooled.poll();
-        List<String> payloads = IntStream.range(0, 20).mapToObj(i -> "packet " + i).toList();
+        List<String> payloads =
+                IntStream.range(0, 20).mapToObj(i -> "packet " + i).toList();
 
         for (List<Instance> pair : List.of(
                 List.of(pooled, direct),
@@ -178,7 +180,8 @@ class FallbackMailboxTests {
         awaitListening(instance);
 
         listenerDataSource.setTargetDataSource(dataSourceWithoutNotifications());
-        try (Statement statement = openedConnections.get(openedConnections.size() - 1).createStatement()) {
+        try (Statement statement =
+                openedConnections.get(openedConnections.size() - 1).createStatement()) {
             statement.execute("unlisten *");
         }
         eventually(() -> {

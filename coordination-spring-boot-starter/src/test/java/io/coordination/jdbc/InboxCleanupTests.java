@@ -39,7 +39,8 @@ class InboxCleanupTests {
         jdbc = new JdbcTemplate(dataSource);
         String outboxTable = table + "_outbox";
         RealDatabase.runScript(dataSource, InboxTable.SCRIPT, sql -> sql.replace(InboxTable.DEFAULT_NAME, table));
-        RealDatabase.runScript(dataSource, OutboxTable.SCRIPT, sql -> sql.replace(OutboxTable.DEFAULT_NAME, outboxTable));
+        RealDatabase.runScript(
+                dataSource, OutboxTable.SCRIPT, sql -> sql.replace(OutboxTable.DEFAULT_NAME, outboxTable));
         outbox = new JdbcOutbox(dataSource, new OutboxTable(outboxTable, "shop"));
     }
 
@@ -144,7 +145,8 @@ class InboxCleanupTests {
         ProcessId other = new ProcessId("topic-3c4d", 1);
         Instance returningInstance = new Instance("a").handle(TOPIC, 1).handle(other, 1);
         advanceDays(8);
-        LastUseRows lastUseRows = new LastUseRows(returningInstance.inbox.highWaterMarks().get(0), "shop", "production");
+        LastUseRows lastUseRows =
+                new LastUseRows(returningInstance.inbox.highWaterMarks().get(0), "shop", "production");
         List<LastUseRows.LastUse> staleRows = new ArrayList<>();
         lastUseRows.forEachOlderThan(Duration.ofDays(7), staleRows::add);
 

@@ -63,8 +63,10 @@ class JdbcInboxTests {
 
         JdbcInbox afterRestart = createInbox(node);
 
-        assertThat(afterRestart.handleOnce(SUBSCRIBER, message(5), saleHandler(5))).isFalse();
-        assertThat(afterRestart.handleOnce(SUBSCRIBER, message(6), saleHandler(6))).isTrue();
+        assertThat(afterRestart.handleOnce(SUBSCRIBER, message(5), saleHandler(5)))
+                .isFalse();
+        assertThat(afterRestart.handleOnce(SUBSCRIBER, message(6), saleHandler(6)))
+                .isTrue();
         assertThat(sales()).containsExactly(5L, 6L);
     }
 
@@ -106,7 +108,8 @@ class JdbcInboxTests {
         inbox.handleOnce(SUBSCRIBER, message(9), saleHandler(9));
 
         assertThat(inbox.handleOnce("mailer", message(1), saleHandler(1))).isTrue();
-        assertThat(createInbox(node + "2").handleOnce(SUBSCRIBER, message(1), saleHandler(2))).isTrue();
+        assertThat(createInbox(node + "2").handleOnce(SUBSCRIBER, message(1), saleHandler(2)))
+                .isTrue();
         assertThat(inbox.handleOnce(SUBSCRIBER, new MessageId(new ProcessId("box-b", 18), 1), saleHandler(3)))
                 .isTrue();
         assertThat(inbox.handleOnce(SUBSCRIBER, new MessageId(new ProcessId("box-c", 17), 1), saleHandler(4)))
@@ -126,8 +129,8 @@ class JdbcInboxTests {
                 sell(1);
             }));
             handlerStarted.await();
-            Future<Boolean> later =
-                    executor.submit(() -> createInbox(node).handleOnce(SUBSCRIBER, message(1), handledByLater::incrementAndGet));
+            Future<Boolean> later = executor.submit(
+                    () -> createInbox(node).handleOnce(SUBSCRIBER, message(1), handledByLater::incrementAndGet));
             await().until(() -> later.isDone() || countWaitingStatements() > 0);
             assertThat(later).isNotDone();
             proceed.countDown();

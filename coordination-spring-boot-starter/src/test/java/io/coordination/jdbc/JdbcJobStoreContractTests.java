@@ -54,7 +54,8 @@ class JdbcJobStoreContractTests extends JobStoreContract {
             assertThat(store("jobs_of_two", application).replace(initialChange(application)))
                     .hasSize(1);
         }
-        assertThat(store("jobs_of_two", "shop").read(JOB_NAMES).rows()).isEqualTo(Map.of("invoices", new Row(1, "shop")));
+        assertThat(store("jobs_of_two", "shop").read(JOB_NAMES).rows())
+                .isEqualTo(Map.of("invoices", new Row(1, "shop")));
         assertThat(store("jobs_of_two", "bank's").histories(JOB_NAMES)).isEqualTo(Map.of("invoices", "bank's\n"));
         assertThat(new JdbcTemplate(pool).queryForList("select job_name from jobs_of_two", String.class))
                 .containsExactly("invoices", "invoices");
@@ -71,8 +72,10 @@ class JdbcJobStoreContractTests extends JobStoreContract {
     }
 
     private static void assertUnusable(JobStore store) {
-        List<Runnable> calls =
-                List.of(() -> store.read(JOB_NAMES), () -> store.histories(JOB_NAMES), () -> store.replace(initialChange("first")));
+        List<Runnable> calls = List.of(
+                () -> store.read(JOB_NAMES),
+                () -> store.histories(JOB_NAMES),
+                () -> store.replace(initialChange("first")));
         calls.forEach(call -> assertThatThrownBy(call::run)
                 .isInstanceOf(UnusableTableException.class)
                 .hasMessageContainingAll("late_jobs", "R__coordination_tables.sql"));

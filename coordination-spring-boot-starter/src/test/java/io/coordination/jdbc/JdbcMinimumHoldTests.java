@@ -87,7 +87,8 @@ class JdbcMinimumHoldTests extends MinimumHoldCases {
 
         batches.renew(holds).forEach(CompletableFuture::join);
 
-        assertThat(storeAt(START_MICROS + TimeUnit.HOURS.toMicros(600)).free(locks)).isEqualTo(locks.subList(0, 600));
+        assertThat(storeAt(START_MICROS + TimeUnit.HOURS.toMicros(600)).free(locks))
+                .isEqualTo(locks.subList(0, 600));
     }
 
     private JdbcLeaseStore storeAt(long micros) {

@@ -49,7 +49,8 @@ class LimitedCharsetTablesTests {
 
     @Test
     void locksAreAcquired() throws Exception {
-        JdbcLeaseStore store = new JdbcLeaseStore(dataSource, new LockTable("narrow_lock"), Duration.ofSeconds(30), null);
+        JdbcLeaseStore store =
+                new JdbcLeaseStore(dataSource, new LockTable("narrow_lock"), Duration.ofSeconds(30), null);
         ProcessId self = new ProcessId("a", 1);
         for (Resource city : CITIES) {
             LeaseRequest request = new LeaseRequest(
@@ -76,7 +77,8 @@ class LimitedCharsetTablesTests {
     @Test
     void sharedStatesAreStored() throws Exception {
         try (StateManagers managers = StateManagers.create()) {
-            SharedStates states = new SharedStates(managers, new JdbcStateStore(dataSource, new StateTable("narrow_state")));
+            SharedStates states =
+                    new SharedStates(managers, new JdbcStateStore(dataSource, new StateTable("narrow_state")));
             for (Resource city : CITIES) {
                 assertThat(states.of(CallersTransactionTests.ORDER, city.key())
                                 .fire("pay")

@@ -1,7 +1,7 @@
 package io.coordination.jdbc;
 
-import static io.coordination.jdbc.DurableInstances.groupByKey;
 import static io.coordination.jdbc.DurableInstances.eventually;
+import static io.coordination.jdbc.DurableInstances.groupByKey;
 import static io.coordination.jdbc.DurableInstances.oncePerApplicationSubscriber;
 import static io.coordination.jdbc.DurableInstances.orders;
 import static io.coordination.jdbc.DurableInstances.perInstanceSubscriber;
@@ -49,7 +49,7 @@ class OncePerApplicationTests {
         shop = new DurableInstances(database);
     }
 
-    private Subscriber<String> shipping() {
+    private Subscriber<String> shippingSubscriber() {
         return oncePerApplicationSubscriber("shipping", message -> {
             shop.ship(message.payload());
             handled.add(message.payload());
@@ -70,8 +70,9 @@ class OncePerApplicationTests {
                 shop.ship(message.payload());
                 handled.add(message.payload());
             });
-            instances.add(
-                    shop.start(node, shippingSubscriber.withOptions(shippingSubscriber.options().withConcurrency(2))));
+            instances.add(shop.start(
+                    node,
+                    shippingSubscriber.withOptions(shippingSubscriber.options().withConcurrency(2))));
         }
         List<String> orders = orders(300, 20);
 
@@ -84,7 +85,7 @@ class OncePerApplicationTests {
 
     @Test
     void messagesAreHandledInCommitOrder() {
-        shop.start("worker", shipping()).close();
+        shop.start("worker", shippingSubscriber()).close();
         Instance first = shop.start("a");
         Instance second = shop.start("b");
         // Closed instances no longer assign positions, as if they were killed right after committing
@@ -98,14 +99,14 @@ class OncePerApplicationTests {
             inner.executeWithoutResult(innerStatus -> second.publish("k committed first"));
             first.publish("k written last");
         });
-        shop.start("worker", shipping());
+        shop.start("worker", shippingSubscriber());
 
         eventually(() -> assertThat(handled).containsExactly("k committed first", "k written first", "k written last"));
     }
 
     @Test
     void commitCallbackMessagesAreHandledButRolledBackOnesAreNot() {
-        Instance instance = shop.start("a", shipping());
+        Instance instance = shop.start("a", shippingSubscriber());
 
         TransactionScenario.transaction(shop.dataSource).executeWithoutResult(status -> {
             Object savepoint = status.createSavepoint();
@@ -179,7 +180,7 @@ class OncePerApplicationTests {
         shop.publishOrders(paused, orders(3, 1));
         pausedLatch.await();
 
-        shop.start("other", shipping());
+        shop.start("other", shippingSubscriber());
         eventually(() -> {
             // Simulate an expired lease
             shop.jdbc.update("update logged_outbox_key set due_at = 0 where owner like 'paused/%'");
@@ -249,7 +250,7 @@ class OncePerApplicationTests {
         List<String> otherListenerMessages = new CopyOnWriteArrayList<>();
         shop.start(
                 "new",
-                shipping(),
+                shippingSubscriber(),
                 perInstanceSubscriber("mails", message -> otherListenerMessages.add(message.payload())));
 
         shop.awaitEmptyTables();

@@ -46,12 +46,14 @@ class PermitSearchTests {
         assertThat(acquireAll(held)).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
 
         for (int number : new int[] {0, 499, LIMIT - 1}) {
-            assertThat(fixture.store.acquire(searchRequest(FIRST_PERMIT.plus(500)))).isEqualTo(new AcquireAnswer.NoFreePermit());
+            assertThat(fixture.store.acquire(searchRequest(FIRST_PERMIT.plus(500))))
+                    .isEqualTo(new AcquireAnswer.NoFreePermit());
             fixture.store.release(held.get(number).resource(), held.get(number).ticket());
 
             LeaseRequest searchRequest = searchRequest(FIRST_PERMIT.plus(500));
             assertThat(permit(fixture.store.acquire(searchRequest))).isEqualTo(FIRST_PERMIT.plus(number));
-            assertThat(fixture.store.renew(searchRequest.only(FIRST_PERMIT.plus(number)))).isInstanceOf(RenewAnswer.Renewed.class);
+            assertThat(fixture.store.renew(searchRequest.only(FIRST_PERMIT.plus(number))))
+                    .isInstanceOf(RenewAnswer.Renewed.class);
         }
         assertThat(fixture.wakeUps()).as("a search does not join any queue").isEmpty();
     }
@@ -61,7 +63,8 @@ class PermitSearchTests {
         Locale originalLocale = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
         try {
-            assertThat(permit(fixture.store.acquire(searchRequest(FIRST_PERMIT.plus(7))))).isEqualTo(FIRST_PERMIT.plus(7));
+            assertThat(permit(fixture.store.acquire(searchRequest(FIRST_PERMIT.plus(7)))))
+                    .isEqualTo(FIRST_PERMIT.plus(7));
         } finally {
             Locale.setDefault(Locale.Category.FORMAT, originalLocale);
         }
@@ -71,7 +74,8 @@ class PermitSearchTests {
     void repeatedSearchReturnsSameGrant() throws Exception {
         fixture.store.acquire(plainRequest(FIRST_PERMIT, "b"));
         // In a cluster the search takes several steps, which do not check for the ticket's own lease
-        LeaseRequest searchRequest = searchRequest(kind.name().endsWith("CLUSTER") ? FIRST_PERMIT.plus(1) : FIRST_PERMIT);
+        LeaseRequest searchRequest =
+                searchRequest(kind.name().endsWith("CLUSTER") ? FIRST_PERMIT.plus(1) : FIRST_PERMIT);
 
         AcquireAnswer answer = fixture.store.acquire(searchRequest);
 
@@ -81,7 +85,10 @@ class PermitSearchTests {
 
     @Test
     void searchesInOneBatchGetDifferentPermits() throws Exception {
-        acquireAll(List.of(plainRequest(FIRST_PERMIT, "b"), plainRequest(FIRST_PERMIT.plus(1), "b"), plainRequest(FIRST_PERMIT.plus(2), "b")));
+        acquireAll(List.of(
+                plainRequest(FIRST_PERMIT, "b"),
+                plainRequest(FIRST_PERMIT.plus(1), "b"),
+                plainRequest(FIRST_PERMIT.plus(2), "b")));
 
         List<AcquireAnswer> results = acquireAll(List.of(
                 searchRequest(FIRST_PERMIT),
@@ -101,7 +108,8 @@ class PermitSearchTests {
 
         fixture.batches
                 .release(List.of(
-                        LeaseStoreFixture.releaseOf(earlier), LeaseStoreFixture.releaseOf(served.only(FIRST_PERMIT.plus(1)))))
+                        LeaseStoreFixture.releaseOf(earlier),
+                        LeaseStoreFixture.releaseOf(served.only(FIRST_PERMIT.plus(1)))))
                 .forEach(CompletableFuture::join);
 
         assertThat(fixture.store.renew(served)).isInstanceOf(RenewAnswer.Renewed.class);
@@ -119,7 +127,13 @@ class PermitSearchTests {
 
     private static LeaseRequest searchRequest(Permit first) {
         LeaseRequest plainRequest = plainRequest(first, "a");
-        return new LeaseRequest(plainRequest.resource(), plainRequest.ticket(), plainRequest.lease(), plainRequest.holder(), plainRequest.sentAt(), first);
+        return new LeaseRequest(
+                plainRequest.resource(),
+                plainRequest.ticket(),
+                plainRequest.lease(),
+                plainRequest.holder(),
+                plainRequest.sentAt(),
+                first);
     }
 
     private static Permit permit(AcquireAnswer answer) {

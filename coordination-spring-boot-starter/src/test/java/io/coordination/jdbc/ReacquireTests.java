@@ -32,7 +32,8 @@ class ReacquireTests {
             return new RedisLeaseStore(RealRedis.connections(), "again", 0);
         }
         DataSource database = RealDatabase.valueOf(storeName).dataSource();
-        RealDatabase.runScript(database, LockTable.SCRIPT, script -> script.replace(LockTable.DEFAULT_NAME, "taken_again"));
+        RealDatabase.runScript(
+                database, LockTable.SCRIPT, script -> script.replace(LockTable.DEFAULT_NAME, "taken_again"));
         return new JdbcLeaseStore(database, new LockTable("taken_again"), Duration.ofMinutes(1), null);
     }
 

@@ -53,7 +53,8 @@ class TransactionManagersTests {
         JPA {
             @Override
             PlatformTransactionManager create(DataSource dataSource) {
-                LocalContainerEntityManagerFactoryBean entityManagerFactory = new LocalContainerEntityManagerFactoryBean();
+                LocalContainerEntityManagerFactoryBean entityManagerFactory =
+                        new LocalContainerEntityManagerFactoryBean();
                 entityManagerFactory.setDataSource(dataSource);
                 entityManagerFactory.setPackagesToScan(getClass().getPackageName());
                 entityManagerFactory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
@@ -126,7 +127,8 @@ class TransactionManagersTests {
     @Test
     void oncePerApplicationListenerCommitsAtomically() {
         List<String> orders = DurableInstances.orders(6, 2);
-        try (DurableInstances shop = new DurableInstances(RealDatabase.H2, dataSource, transaction.getTransactionManager())) {
+        try (DurableInstances shop =
+                new DurableInstances(RealDatabase.H2, dataSource, transaction.getTransactionManager())) {
             shop.publishOrders(
                     shop.start("a", DurableInstances.oncePerApplicationSubscriber("shipping", message -> {
                         shop.ship(message.payload());

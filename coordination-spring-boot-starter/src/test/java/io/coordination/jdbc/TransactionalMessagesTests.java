@@ -155,7 +155,8 @@ class TransactionalMessagesTests {
             status.setRollbackOnly();
         });
 
-        TransactionScenario.transaction(dataSource).executeWithoutResult(status -> messages.publish(TOPIC, halfCapacityPayload, noWait));
+        TransactionScenario.transaction(dataSource)
+                .executeWithoutResult(status -> messages.publish(TOPIC, halfCapacityPayload, noWait));
     }
 
     @Test

@@ -138,7 +138,8 @@ class UpdateCountsTests {
 
     @Test
     void reregisteredProcessIsListedOnce() {
-        JdbcRegistry registry = new JdbcRegistry(dataSource, StoppedClock.newTable(dataSource), "shop", Duration.ofSeconds(30));
+        JdbcRegistry registry =
+                new JdbcRegistry(dataSource, StoppedClock.newTable(dataSource), "shop", Duration.ofSeconds(30));
         for (int i = 0; i < 2; i++) {
             registry.put("1a", new ProcessId("a", 1), "", Duration.ofMinutes(1));
         }

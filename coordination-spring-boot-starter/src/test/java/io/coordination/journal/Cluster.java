@@ -85,7 +85,7 @@ final class Cluster {
      * Returns a third shared instance. It has the default of one execution slot, and scans the journal only when a test
      * requests it.
      */
-    ShopInstance third() {
+    ShopInstance thirdInstance() {
         if (thirdInstance == null) {
             thirdInstance = start("third", beans -> {}, "--coordination.operations.concurrency=1");
             thirdInstance.stopScans();

@@ -28,7 +28,8 @@ abstract class DeploymentCases extends Scenario {
                         new RollbackCall(instance.node, operationName, (Order) argument, context)));
     }
 
-    private Receipt call(ShopInstance instance, DurableOperation<Order, Receipt> operation) throws InterruptedException {
+    private Receipt call(ShopInstance instance, DurableOperation<Order, Receipt> operation)
+            throws InterruptedException {
         return instance.operations.execute(operation
                 .of(order, context -> {
                     script.reach(instance.node + " charges");
@@ -61,7 +62,7 @@ abstract class DeploymentCases extends Scenario {
 
     @Test
     void unreadableArgumentsAreLeftForAnotherInstance() {
-        ShopInstance third = cluster.third();
+        ShopInstance third = cluster.thirdInstance();
         define(survivor, name, NumberedOrder.class).register();
         define(third, name, Order.class).register();
         crashInOldVersion();

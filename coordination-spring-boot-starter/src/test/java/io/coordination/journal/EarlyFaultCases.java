@@ -81,13 +81,15 @@ abstract class EarlyFaultCases extends Scenario {
     void operationsWorkWhileCallersHoldAllConnections() {
         Gate inTransaction = script.holdAll("caller has a connection");
         script.runOnce("owner charges", Script::fail);
-        List<Order> orders =
-                Stream.generate(Scenario::newOrder).limit(ShopInstance.POOL_SIZE).toList();
+        List<Order> orders = Stream.generate(Scenario::newOrder)
+                .limit(ShopInstance.POOL_SIZE)
+                .toList();
         Gate beforeCommit = script.holdAll("owner completes");
-        orders.forEach(nextOrder -> runAsync(() -> owner.newTransactionTemplate().execute(status -> {
-            script.reach("caller has a connection");
-            return owner.shop.charge(nextOrder);
-        })));
+        orders.forEach(nextOrder ->
+                runAsync(() -> owner.newTransactionTemplate().execute(status -> {
+                    script.reach("caller has a connection");
+                    return owner.shop.charge(nextOrder);
+                })));
         Cluster.await(() -> script.count("caller has a connection") == orders.size());
 
         inTransaction.open();
@@ -97,7 +99,8 @@ abstract class EarlyFaultCases extends Scenario {
         cluster.awaitAllOperationsClosed();
         assertThat(script.rollbacks).hasSize(1);
         assertThat(orders)
-                .allMatch(nextOrder -> countTickets(nextOrder) + rollbacks(nextOrder).size() == 1);
+                .allMatch(nextOrder ->
+                        countTickets(nextOrder) + rollbacks(nextOrder).size() == 1);
     }
 
     @OnEachDatabase
@@ -139,7 +142,9 @@ abstract class EarlyFaultCases extends Scenario {
                 .extracting(RollbackCall::order, rollback -> rollback.context().id())
                 .containsExactly(tuple(identified, "charge:" + special));
         assertThat(rollbacks(locked))
-                .extracting(RollbackCall::order, rollback -> rollback.context().lease().resource())
+                .extracting(
+                        RollbackCall::order,
+                        rollback -> rollback.context().lease().resource())
                 .containsExactly(tuple(locked, Resource.of("seat", special)));
     }
 }

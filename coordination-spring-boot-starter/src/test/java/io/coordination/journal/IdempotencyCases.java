@@ -45,8 +45,8 @@ abstract class IdempotencyCases extends Scenario {
     @OnEachDatabase
     void concurrentCallIsRejected(Database database) {
         useDatabase(database);
-        BlockedCall<Receipt> first =
-                blockAt("owner completes", () -> owner.newTransactionTemplate().execute(status -> owner.shop.charge(order)));
+        BlockedCall<Receipt> first = blockAt(
+                "owner completes", () -> owner.newTransactionTemplate().execute(status -> owner.shop.charge(order)));
 
         for (ShopInstance instance : List.of(owner, survivor)) {
             assertThatThrownBy(() -> instance.shop.charge(order))
@@ -114,7 +114,8 @@ abstract class IdempotencyCases extends Scenario {
         assertThat(receipt.order()).isEqualTo(orderWithOtherSeats);
         assertThat(awaitFinalRollbacks())
                 .singleElement()
-                .satisfies(rollback -> assertThat(rollback.context().attemptId()).isNotEqualTo(receipt.attemptId()));
+                .satisfies(
+                        rollback -> assertThat(rollback.context().attemptId()).isNotEqualTo(receipt.attemptId()));
     }
 
     @OnEachDatabase

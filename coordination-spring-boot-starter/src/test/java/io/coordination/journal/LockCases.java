@@ -189,7 +189,8 @@ abstract class LockCases extends Scenario {
             assertFails(Reason.UNFINISHED, () -> work(method));
         }
         assertThat(script.count("survivor works")).isZero();
-        assertThat(survivor.durableOperations.resolve(awaitStuck(stuck -> true).id())).isTrue();
+        assertThat(survivor.durableOperations.resolve(awaitStuck(stuck -> true).id()))
+                .isTrue();
         work(AcquisitionMethod.ANNOTATION);
 
         assertRolledBackBeforeWork();
@@ -210,7 +211,7 @@ abstract class LockCases extends Scenario {
 
     @Test
     void rollbackCanCallOperationWhileHolderHasTheOnlySlot() {
-        ShopInstance third = cluster.third();
+        ShopInstance third = cluster.thirdInstance();
         script.runOnce("third refunds", () -> third.shop.ship(order));
         crashWhileHoldingLock(order);
 
@@ -249,8 +250,9 @@ abstract class LockCases extends Scenario {
                 return refused.getMessage().contains("exhausted pool") ? "refused" : refused;
             }
         });
-        var calls =
-                Stream.generate(() -> runAsync(caller)).limit(ShopInstance.POOL_SIZE).toList();
+        var calls = Stream.generate(() -> runAsync(caller))
+                .limit(ShopInstance.POOL_SIZE)
+                .toList();
         Cluster.await(() -> script.count("caller has a connection") == calls.size());
 
         inTransaction.open();

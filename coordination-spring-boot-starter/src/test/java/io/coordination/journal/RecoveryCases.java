@@ -19,7 +19,7 @@ abstract class RecoveryCases extends Scenario {
 
     @Test
     void onlyOneOfTwoSurvivorsRollsBackAnOperation() {
-        ShopInstance third = cluster.third();
+        ShopInstance third = cluster.thirdInstance();
         third.startScans();
         List<Gate> claimGates = List.of(script.hold("survivor before replace"), script.hold("third before replace"));
         List<Gate> refundGates = List.of(script.hold("survivor refunds"), script.hold("third refunds"));
@@ -38,7 +38,7 @@ abstract class RecoveryCases extends Scenario {
 
     @Test
     void rollbackIsRepeatedIfInstanceStopsBeforeRecordingIt() {
-        ShopInstance third = cluster.third();
+        ShopInstance third = cluster.thirdInstance();
         survivor.stopScans();
         third.startScans();
         Gate writeGate = script.hold("third before write");
@@ -64,7 +64,7 @@ abstract class RecoveryCases extends Scenario {
 
     @Test
     void ownersGetTimeToRenewLeasesAfterOutage() {
-        ShopInstance third = cluster.third();
+        ShopInstance third = cluster.thirdInstance();
         survivor.stopScans();
         third.pause();
         BlockedCall<Receipt> call = pauseAt("owner charges", () -> owner.shop.charge(order));
@@ -92,7 +92,9 @@ abstract class RecoveryCases extends Scenario {
     void recoveryConcurrencyIsLimited() {
         int orphanCount = 4 * ShopInstance.RECOVERY_CONCURRENCY;
         script.holdAll("owner charges");
-        Stream.generate(Scenario::newOrder).limit(orphanCount).forEach(orphan -> runAsync(() -> owner.shop.pay(orphan)));
+        Stream.generate(Scenario::newOrder)
+                .limit(orphanCount)
+                .forEach(orphan -> runAsync(() -> owner.shop.pay(orphan)));
         Cluster.await(() -> script.count("owner charges") == orphanCount);
         Gate refundGates = script.holdAll("survivor refunds");
         owner.pause();
@@ -113,7 +115,7 @@ abstract class RecoveryCases extends Scenario {
 
     @Test
     void rollbackCanCallDurableOperationWithSingleSlot() {
-        ShopInstance third = cluster.third();
+        ShopInstance third = cluster.thirdInstance();
         survivor.stopScans();
         third.startScans();
         Order credit = newOrder();

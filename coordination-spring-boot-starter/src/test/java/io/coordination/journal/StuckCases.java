@@ -135,8 +135,8 @@ abstract class StuckCases extends Scenario {
         cluster.expireBackoffs();
         SmartInitializingSingleton lastInitializer = () -> script.reach("new is ready");
 
-        try (ShopInstance started =
-                cluster.start("new", beans -> beans.registerBean(SmartInitializingSingleton.class, () -> lastInitializer))) {
+        try (ShopInstance started = cluster.start(
+                "new", beans -> beans.registerBean(SmartInitializingSingleton.class, () -> lastInitializer))) {
             assertThat(awaitRecovery()).extracting(RollbackCall::node).containsExactly("owner", started.node);
         }
 

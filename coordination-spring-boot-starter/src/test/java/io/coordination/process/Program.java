@@ -36,8 +36,8 @@ public final class Program {
     }
 
     private static Stream<Path> findCandidates(String... names) {
-        String configuredPath =
-                Optional.ofNullable(System.getProperty(names[0])).orElse(System.getenv(toEnvironmentVariable(names[0])));
+        String configuredPath = Optional.ofNullable(System.getProperty(names[0]))
+                .orElse(System.getenv(toEnvironmentVariable(names[0])));
         if (configuredPath != null) {
             return Stream.of(Path.of(configuredPath));
         }

@@ -55,8 +55,8 @@ final class ManualClockRedis {
                         }
                         if (call.getName().equals("eval")) {
                             String script = new String((byte[]) values[0], StandardCharsets.UTF_8);
-                            values[0] =
-                                    script.replace("redis.call('TIME')", timeExpression).getBytes(StandardCharsets.UTF_8);
+                            values[0] = script.replace("redis.call('TIME')", timeExpression)
+                                    .getBytes(StandardCharsets.UTF_8);
                         }
                         return call.invoke(connection, values);
                     })

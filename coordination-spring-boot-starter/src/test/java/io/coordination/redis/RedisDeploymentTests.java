@@ -39,7 +39,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class RedisDeploymentTests {
 
     private final RedisStateStore states = new RedisStateStore(RealRedis.connections(), "set-ups");
-    private final String order = UUID.randomUUID().toString();
+    private final String orderId = UUID.randomUUID().toString();
 
     /** Redis responds to commands in a transaction only when the transaction is committed. */
     @Test
@@ -49,11 +49,11 @@ class RedisDeploymentTests {
         transactionalTemplate.setEnableTransactionSupport(true);
 
         new TransactionTemplate(new JdbcTransactionManager(dataSource)).executeWithoutResult(status -> {
-            transactionalTemplate.opsForValue().set("set-ups:paid", order);
+            transactionalTemplate.opsForValue().set("set-ups:paid", orderId);
             createOrderState();
         });
 
-        assertThat(states.load("order", order)).isNotNull();
+        assertThat(states.load("order", orderId)).isNotNull();
     }
 
     @Test
@@ -67,12 +67,12 @@ class RedisDeploymentTests {
             }
         });
 
-        assertThat(states.load("order", order)).isNotNull();
+        assertThat(states.load("order", orderId)).isNotNull();
     }
 
     private void createOrderState() {
-        assertThat(states.load("order", order)).isNull();
-        assertThat(states.replace("order", order, "", new StoredState("paid", 1, 0, "t", "s", "d", null)))
+        assertThat(states.load("order", orderId)).isNull();
+        assertThat(states.replace("order", orderId, "", new StoredState("paid", 1, 0, "t", "s", "d", null)))
                 .isTrue();
     }
 
@@ -126,7 +126,7 @@ class RedisDeploymentTests {
         LettuceConnectionFactory connections = new LettuceConnectionFactory(new RedisStaticMasterReplicaConfiguration(
                 "localhost", RealRedis.connections().getPort()));
         connections.start();
-        try (RedisLeaseStore store = new RedisLeaseStore(connections, order, 0)) {
+        try (RedisLeaseStore store = new RedisLeaseStore(connections, orderId, 0)) {
             assertThat(store.acquire(request(Resource.named("seat"), 1))).isInstanceOf(AcquireAnswer.Granted.class);
         } finally {
             connections.destroy();

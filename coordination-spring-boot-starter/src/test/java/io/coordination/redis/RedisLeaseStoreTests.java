@@ -161,10 +161,13 @@ class RedisLeaseStoreTests {
         assertThat(states.load("order", "17")).isNull();
 
         try (RedisConnection redis = connections.getConnection()) {
-            Properties memoryInfo = Objects.requireNonNull(redis.serverCommands().info("memory"));
+            Properties memoryInfo =
+                    Objects.requireNonNull(redis.serverCommands().info("memory"));
             redis.serverCommands().setConfig("maxmemory-policy", "allkeys-random");
             redis.serverCommands()
-                    .setConfig("maxmemory", Long.toString(Long.parseLong(memoryInfo.getProperty("used_memory")) + 1_000_000));
+                    .setConfig(
+                            "maxmemory",
+                            Long.toString(Long.parseLong(memoryInfo.getProperty("used_memory")) + 1_000_000));
             for (int i = 0; i < 200; i++) {
                 redis.stringCommands().set(("filler" + i).getBytes(StandardCharsets.UTF_8), new byte[20_000]);
             }

@@ -65,7 +65,8 @@ class RedisLocksAutoConfigurationTests {
     @MethodSource("clients")
     void instancesSharingRedisExcludeEachOther(Supplier<RedisConnectionFactory> client) {
         ApplicationContextRunner runnerWithClient = contextRunner.withBean(RedisConnectionFactory.class, client);
-        runnerWithClient.run(first -> runnerWithClient.withPropertyValues("coordination.node-id=there")
+        runnerWithClient.run(first -> runnerWithClient
+                .withPropertyValues("coordination.node-id=there")
                 .run(second -> {
                     DistributedLockManager otherLocks = second.getBean(DistributedLockManager.class);
                     assertThat(first.getBean(CoordinationNode.class).scope()).isEqualTo("keys coordination:box:*");

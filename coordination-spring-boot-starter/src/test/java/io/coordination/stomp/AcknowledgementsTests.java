@@ -29,22 +29,26 @@ class AcknowledgementsTests {
             TestEndpoint endpoint = hub.nextEndpoint();
             String ackBeforeData = sendAndGetAckId(client, endpoint, new Frame.Ping(1));
             String dataAck = sendAndGetAckId(client, endpoint, TestEndpoint.message(1, "tell", "data"));
-            String otherSubscriptionAck = sendAndGetAckId(client, endpoint, TestEndpoint.message(0, "other", "control"));
+            String otherSubscriptionAck =
+                    sendAndGetAckId(client, endpoint, TestEndpoint.message(0, "other", "control"));
             String ackAfterData = sendAndGetAckId(client, endpoint, TestEndpoint.message(0, "tell", "control"));
             String laterDataAck = sendAndGetAckId(client, endpoint, TestEndpoint.message(2, "tell", "data"));
             String ackAfterLaterData = sendAndGetAckId(client, endpoint, new Frame.Ping(2));
 
-            assertThat(acknowledge(client, endpoint, ackBeforeData, otherSubscriptionAck)).isEmpty();
+            assertThat(acknowledge(client, endpoint, ackBeforeData, otherSubscriptionAck))
+                    .isEmpty();
             assertThat(acknowledge(client, endpoint, ackAfterData, ackAfterData, dataAck))
                     .containsExactly(new Frame.Acknowledged(1));
-            assertThat(acknowledge(client, endpoint, laterDataAck, ackAfterLaterData)).containsExactly(new Frame.Acknowledged(2));
+            assertThat(acknowledge(client, endpoint, laterDataAck, ackAfterLaterData))
+                    .containsExactly(new Frame.Acknowledged(2));
         }
     }
 
     @Test
     void bundleAckCoversItsData() {
         try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
-            String emptyBundleAckId = client.send("SUBSCRIBE\nid:1\ndestination:" + Bundle.DESTINATION + "\nack:client\n\n\0")
+            String emptyBundleAckId = client.send(
+                            "SUBSCRIBE\nid:1\ndestination:" + Bundle.DESTINATION + "\nack:client\n\n\0")
                     .next()
                     .headers()
                     .get("ack");

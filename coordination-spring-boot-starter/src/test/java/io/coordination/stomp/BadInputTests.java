@@ -180,7 +180,8 @@ class BadInputTests {
                 OutputStream out = socket.getOutputStream();
                 out.write(garbage);
                 out.flush();
-                assertThat(hub.nextEndpoint().closeReason()).startsWith("the other end violated the WebSocket protocol");
+                assertThat(hub.nextEndpoint().closeReason())
+                        .startsWith("the other end violated the WebSocket protocol");
             }
         }
     }
@@ -204,7 +205,9 @@ class BadInputTests {
         closedEndpoint.closeReason();
         closedEndpoint.send(new Frame.Accepted());
 
-        Awaitility.await().ignoreExceptions().until(() -> clients.add(RawClient.connectAndHandshake(hub.webSocketUri())));
+        Awaitility.await()
+                .ignoreExceptions()
+                .until(() -> clients.add(RawClient.connectAndHandshake(hub.webSocketUri())));
         assertHubIsFull();
         clients.forEach(RawClient::close);
     }

@@ -141,8 +141,10 @@ class BundleTests {
     void largestMessageIsNotBundled() {
         Frame largestMessage = new Message(1, MESSAGES, Body.of(new byte[Body.LONGEST]));
 
-        assertThat(Bundle.endIndex(List.of(largestMessage, new Acknowledged(1)), 0)).isZero();
-        assertThat(Bundle.endIndex(List.of(new Acknowledged(1), largestMessage), 0)).isOne();
+        assertThat(Bundle.endIndex(List.of(largestMessage, new Acknowledged(1)), 0))
+                .isZero();
+        assertThat(Bundle.endIndex(List.of(new Acknowledged(1), largestMessage), 0))
+                .isOne();
     }
 
     @ParameterizedTest(name = "{0}: {1}")

@@ -62,7 +62,8 @@ class ConnectionTests {
     }
 
     private void write(int number, int size, Runnable done) {
-        ByteBuffer header = ByteBuffer.allocate(2 * Integer.BYTES).putInt(number).putInt(size);
+        ByteBuffer header =
+                ByteBuffer.allocate(2 * Integer.BYTES).putInt(number).putInt(size);
         connection.write(List.of(header.flip(), ByteBuffer.allocate(size)), failure -> {
             assertThat(failure).isNull();
             done.run();

@@ -126,8 +126,10 @@ class ConversationTests {
     @Test
     void largestMessageFits() {
         completeHandshake();
-        sendFromDialer(new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
-        sendFromHub(new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
+        sendFromDialer(
+                new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
+        sendFromHub(
+                new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
         assertThat(hubListener.frames).hasSize(3);
         assertThat(dialerListener.frames).hasSize(3);
     }
@@ -152,8 +154,8 @@ class ConversationTests {
         List<MessagePacker.PackedMessage> messages = new MessagePacker(dialer).pack(frames, false);
         assertThat(messages).hasSize(6);
         assertThat(messages.subList(0, messages.size() - 2))
-                .allSatisfy(
-                        message -> assertThat(message.bytes().remaining()).isLessThanOrEqualTo(Limits.MAX_MESSAGE_BYTES));
+                .allSatisfy(message ->
+                        assertThat(message.bytes().remaining()).isLessThanOrEqualTo(Limits.MAX_MESSAGE_BYTES));
         assertThat(messages.get(messages.size() - 2).bytes().remaining()).isGreaterThan(Limits.MAX_MESSAGE_BYTES);
     }
 

@@ -77,7 +77,8 @@ class DialerTests {
                 remote.send(framesToDialer.get(i));
             }
             framesToHub.forEach(frame -> assertThat(remote.next()).isEqualTo(frame));
-            framesToDialer.forEach(frame -> assertThat(nextIgnoringAutoReplies(local)).isEqualTo(frame));
+            framesToDialer.forEach(
+                    frame -> assertThat(nextIgnoringAutoReplies(local)).isEqualTo(frame));
             assertThat(remote.violations).isEmpty();
             assertThat(local.violations).isEmpty();
         }
@@ -171,7 +172,8 @@ class DialerTests {
             assertThat(second.closeReason()).isEqualTo("the other end closed it");
 
             assertThat(List.of(local, remote, second, secondRemote))
-                    .allSatisfy(endpoint -> assertThat(endpoint.callbacksAfterClose).hasValue(0));
+                    .allSatisfy(
+                            endpoint -> assertThat(endpoint.callbacksAfterClose).hasValue(0));
         }
     }
 
@@ -291,7 +293,9 @@ class DialerTests {
                     OutputStream out = socket.getOutputStream()) {
                 out.write((statusLine + "\r\nContent-Length: 0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
                 out.flush();
-                assertThat(endpoint.closeReason()).contains(expectedMessage).contains("localhost:" + server.getLocalPort());
+                assertThat(endpoint.closeReason())
+                        .contains(expectedMessage)
+                        .contains("localhost:" + server.getLocalPort());
                 assertThat(endpoint.callbackCount).hasValue(1);
             }
         }
@@ -372,7 +376,8 @@ class DialerTests {
     void portInUseIsExplained() throws IOException {
         try (ServerSocket serverSocket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 StompTransport transport = new StompTransport(
-                        new StompTransport.Settings(serverSocket.getLocalPort(), InetAddress.getLoopbackAddress(), null),
+                        new StompTransport.Settings(
+                                serverSocket.getLocalPort(), InetAddress.getLoopbackAddress(), null),
                         (cause, reason, remote) -> {})) {
             assertThatThrownBy(() -> transport.listen(TestEndpoint::silent))
                     .isInstanceOf(LinkException.class)

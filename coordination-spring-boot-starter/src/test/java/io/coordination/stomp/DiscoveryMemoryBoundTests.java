@@ -54,8 +54,10 @@ class DiscoveryMemoryBoundTests {
 
     @Test
     void portAndStoreStayWithinMemoryBounds() throws Exception {
-        String largestAllowed = TlsMemoryBoundTests.clientHello(TlsMemoryBoundTests.CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 730);
-        String tooLarge = TlsMemoryBoundTests.clientHello(TlsMemoryBoundTests.CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 1_900);
+        String largestAllowed =
+                TlsMemoryBoundTests.clientHello(TlsMemoryBoundTests.CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 730);
+        String tooLarge = TlsMemoryBoundTests.clientHello(
+                TlsMemoryBoundTests.CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 1_900);
 
         try (SmallHeapHub instance = new SmallHeapHub(32, DiscoveredHub.class)) {
             assertThat(BareClient.exchange(instance.port, buildDirectHandshake(largestAllowed)))
@@ -64,9 +66,11 @@ class DiscoveryMemoryBoundTests {
             assertThat(BareClient.exchange(instance.port, buildDirectHandshake(tooLarge)))
                     .contains("more than 3500 bytes");
             long idleBytes = instance.measureRetainedBytes();
-            long limit = idleBytes + Limits.MAX_PENDING_CONNECTIONS * (MemoryBoundTests.MAX_BYTES_PER_CONNECTION + HANDSHAKE_BYTES);
+            long limit = idleBytes
+                    + Limits.MAX_PENDING_CONNECTIONS * (MemoryBoundTests.MAX_BYTES_PER_CONNECTION + HANDSHAKE_BYTES);
 
-            MemoryBoundTests.assertWithinBound(instance, limit, "the largest hello", i -> buildDirectHandshake(largestAllowed));
+            MemoryBoundTests.assertWithinBound(
+                    instance, limit, "the largest hello", i -> buildDirectHandshake(largestAllowed));
             assertThat(sendPacketsAndMeasureHeap(instance, largestAllowed)).isLessThan(idleBytes + STORE_BYTES);
         }
     }

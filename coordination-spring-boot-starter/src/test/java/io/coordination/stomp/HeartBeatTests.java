@@ -20,7 +20,8 @@ class HeartBeatTests {
         "'0,999999999', PT1M"
     })
     void requestedIntervalIsClamped(String requested, Duration expected) throws Exception {
-        assertThat(HubConversation.negotiateHeartBeat(StompFrame.of(StompCommand.CONNECT).with("heart-beat", requested)))
+        assertThat(HubConversation.negotiateHeartBeat(
+                        StompFrame.of(StompCommand.CONNECT).with("heart-beat", requested)))
                 .isEqualTo(expected);
     }
 }

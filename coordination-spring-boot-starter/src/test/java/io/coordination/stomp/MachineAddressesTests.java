@@ -33,7 +33,9 @@ class MachineAddressesTests {
         List<URI> registered = machineWith(remote).hostsToRegister().stream()
                 .map(host -> URI.create("ws://" + host + ":1"))
                 .toList();
-        assertThat(machineWith(local).addressesToDial(registered)).extracting(URI::getHost).containsExactly(dialed.split(" "));
+        assertThat(machineWith(local).addressesToDial(registered))
+                .extracting(URI::getHost)
+                .containsExactly(dialed.split(" "));
     }
 
     @ParameterizedTest

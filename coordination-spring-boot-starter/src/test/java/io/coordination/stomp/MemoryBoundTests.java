@@ -27,8 +27,10 @@ class MemoryBoundTests {
      * The memory bound for one connection: the head and body of a frame, a greeting at two bytes per character, the
      * frames waiting to be written, and an allowance for subscriptions, receipts and other small objects.
      */
-    static final int MAX_BYTES_PER_CONNECTION =
-            2 * Limits.BYTES_BEFORE_ACCEPTANCE + 2 * Limits.MAX_HEAD_BYTES + 2 * Limits.BYTES_BEFORE_ACCEPTANCE + 16 * 1024;
+    static final int MAX_BYTES_PER_CONNECTION = 2 * Limits.BYTES_BEFORE_ACCEPTANCE
+            + 2 * Limits.MAX_HEAD_BYTES
+            + 2 * Limits.BYTES_BEFORE_ACCEPTANCE
+            + 16 * 1024;
 
     private static final String CONNECT =
             "CONNECT\naccept-version:1.2\nheart-beat:0,60000\ncoordination-cluster:default\n"
@@ -80,7 +82,8 @@ class MemoryBoundTests {
      * Sends each input on many connections that close immediately, and then on as many open connections as the hub
      * accepts.
      */
-    static void assertWithinBound(SmallHeapHub hub, long limit, String kind, IntFunction<String> input) throws IOException {
+    static void assertWithinBound(SmallHeapHub hub, long limit, String kind, IntFunction<String> input)
+            throws IOException {
         for (int i = 0; i < 2 * Limits.MAX_PENDING_CONNECTIONS; i++) {
             BareClient.exchange(hub.port, input.apply(i));
         }

@@ -66,7 +66,9 @@ class PendingConnectionsTests {
         completeHandshake(dial(dialer, hub.address()));
 
         assertThat(clients.get(0).readToEnd()).startsWith("HTTP/1.1 101 ");
-        assertThat(hub.endpoints.stream().filter(endpoint -> endpoint.closeReason.isDone()).map(TestEndpoint::closeReason))
+        assertThat(hub.endpoints.stream()
+                        .filter(endpoint -> endpoint.closeReason.isDone())
+                        .map(TestEndpoint::closeReason))
                 .singleElement()
                 .asString()
                 .contains("more than 64 connections are waiting for authentication");
@@ -88,7 +90,10 @@ class PendingConnectionsTests {
 
     @Test
     void fiftyConcurrentDialsAreAccepted() {
-        Stream.generate(() -> dial(dialer, hub.address())).limit(50).toList().forEach(PendingConnectionsTests::completeHandshake);
+        Stream.generate(() -> dial(dialer, hub.address()))
+                .limit(50)
+                .toList()
+                .forEach(PendingConnectionsTests::completeHandshake);
 
         assertThat(hub.refusals).isEmpty();
     }
@@ -96,8 +101,8 @@ class PendingConnectionsTests {
     @Test
     void dialsToAnUnresponsiveServerAreAlsoBounded() throws IOException {
         try (ServerSocket unresponsiveServer = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
-            List<TestEndpoint> endpoints = Stream.generate(
-                            () -> dial(hub.transport, URI.create("ws://localhost:" + unresponsiveServer.getLocalPort())))
+            List<TestEndpoint> endpoints = Stream.generate(() ->
+                            dial(hub.transport, URI.create("ws://localhost:" + unresponsiveServer.getLocalPort())))
                     .limit(Limits.MAX_PENDING_CONNECTIONS + 1)
                     .toList();
 

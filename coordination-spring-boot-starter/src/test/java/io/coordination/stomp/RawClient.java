@@ -52,7 +52,8 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
     private final WebSocket socket;
 
     RawClient(URI endpoint) {
-        socket = HTTP_CLIENT.newWebSocketBuilder()
+        socket = HTTP_CLIENT
+                .newWebSocketBuilder()
                 .subprotocols("v12.stomp")
                 .buildAsync(endpoint, this)
                 .join();

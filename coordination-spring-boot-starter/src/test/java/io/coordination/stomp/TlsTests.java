@@ -34,7 +34,8 @@ class TlsTests {
         Certificates certificates = new Certificates(folder);
         firstKey = certificates.key("one");
         secondKey = certificates.key("two");
-        hub = new TestHub(TestEndpoint::acceptingAll, Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey)));
+        hub = new TestHub(
+                TestEndpoint::acceptingAll, Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey)));
     }
 
     @AfterAll
@@ -56,7 +57,8 @@ class TlsTests {
 
     @Test
     void matchingCertificatesAuthenticateBothEnds() throws Exception {
-        try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
+        try (StompTransport dialer =
+                transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
             hub.endpoints.clear();
             TestEndpoint endpoint = TestEndpoint.dialing();
             dialer.dial(hub.address(), endpoint);
@@ -73,7 +75,8 @@ class TlsTests {
 
     @Test
     void untrustedHubIsRejected() throws Exception {
-        assertThat(dialAndAwaitFailure(Certificates.bundle(secondKey, Certificates.createTrustStore(secondKey)), hub.address()))
+        assertThat(dialAndAwaitFailure(
+                        Certificates.bundle(secondKey, Certificates.createTrustStore(secondKey)), hub.address()))
                 .contains("the TLS connection to wss://localhost")
                 .contains("trusts the other's certificate");
         assertThat(dialAndAwaitFailure(null, hub.address())).contains("the TLS connection to wss://localhost");
@@ -82,7 +85,8 @@ class TlsTests {
     @Test
     void untrustedDialerIsRejected() throws Exception {
         hub.endpoints.clear();
-        assertThat(dialAndAwaitFailure(Certificates.bundle(firstKey, Certificates.createTrustStore(firstKey)), hub.address()))
+        assertThat(dialAndAwaitFailure(
+                        Certificates.bundle(firstKey, Certificates.createTrustStore(firstKey)), hub.address()))
                 .contains("trusts the other's certificate");
         HttpClient withoutCertificate = HttpClient.newBuilder()
                 .sslContext(Certificates.bundle(null, Certificates.createTrustStore(firstKey))
@@ -99,8 +103,10 @@ class TlsTests {
     @Test
     void renewedCertificatesAreUsedForNewLinksAtBothEnds() throws Exception {
         try (TestHub renewingHub = new TestHub(
-                        TestEndpoint::acceptingAll, Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey)));
-                StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
+                        TestEndpoint::acceptingAll,
+                        Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey)));
+                StompTransport dialer =
+                        transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
             TestEndpoint beforeRenewal = TestEndpoint.dialing();
             dialer.dial(renewingHub.address(), beforeRenewal);
             beforeRenewal.send(new Frame.Hello(Greeting.of(Map.of())));
@@ -108,7 +114,9 @@ class TlsTests {
             beforeRenewal.next();
 
             renewingHub.transport.renew(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)));
-            assertThat(dialAndAwaitFailure(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)), renewingHub.address()))
+            assertThat(dialAndAwaitFailure(
+                            Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)),
+                            renewingHub.address()))
                     .contains("trusts the other's certificate");
             dialer.renew(Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey)));
 
@@ -136,8 +144,8 @@ class TlsTests {
     @Test
     void unknownCipherIsReportedAtStartup() throws Exception {
         SslBundle validBundle = Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey));
-        SslBundle unknownCipherBundle =
-                SslBundle.of(validBundle.getStores(), validBundle.getKey(), SslOptions.of(Set.of("TLS_OF_TOMORROW"), null));
+        SslBundle unknownCipherBundle = SslBundle.of(
+                validBundle.getStores(), validBundle.getKey(), SslOptions.of(Set.of("TLS_OF_TOMORROW"), null));
         assertThatThrownBy(() -> transport(unknownCipherBundle))
                 .isInstanceOf(LinkException.class)
                 .hasMessageContaining("TLS_OF_TOMORROW");
@@ -146,7 +154,8 @@ class TlsTests {
     /** Sends more than the socket buffers can hold, so that the TLS layer must buffer encrypted bytes. */
     @Test
     void largeBurstIsDeliveredCompletely() throws Exception {
-        try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
+        try (StompTransport dialer =
+                transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
             hub.endpoints.clear();
             TestEndpoint endpoint = TestEndpoint.dialing();
             dialer.dial(hub.address(), endpoint);
@@ -177,7 +186,8 @@ class TlsTests {
                             URI.create("wss://localhost:" + plaintextHub.transport.port())))
                     .contains("the TLS connection to")
                     .contains("that the port uses TLS");
-            try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
+            try (StompTransport dialer =
+                    transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
                 TestEndpoint endpoint = TestEndpoint.dialing();
                 dialer.dial(plaintextHub.address(), endpoint);
                 assertThat(endpoint.pipe().isMutuallyAuthenticated()).isFalse();

@@ -216,7 +216,8 @@ public abstract class ChannelContract {
                 "the connecting instance reports the reason",
                 () -> String.valueOf(a.member("b").problem()).contains("cluster"));
         network.await(
-                "the accepting instance counts the refusal", () -> other.channel.counts().refused(Cause.CLUSTER) >= 1);
+                "the accepting instance counts the refusal",
+                () -> other.channel.counts().refused(Cause.CLUSTER) >= 1);
     }
 
     @Test
@@ -305,7 +306,8 @@ public abstract class ChannelContract {
     @Test
     void pingsMeasureRoundTripAndClockDifference() {
         Duration clockOffset = Duration.ofMinutes(1);
-        Consumer<PeerChannelBuilder> allowClockSkew = builder -> builder.maxClockDifference(clockOffset.multipliedBy(2));
+        Consumer<PeerChannelBuilder> allowClockSkew =
+                builder -> builder.maxClockDifference(clockOffset.multipliedBy(2));
         ContractNode a = node("a", 1, allowClockSkew);
         ContractNode b = node("b", 1, clockAheadBy(clockOffset), allowClockSkew);
         awaitLinked(b, a);

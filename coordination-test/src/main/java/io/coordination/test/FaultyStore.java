@@ -91,21 +91,30 @@ public final class FaultyStore implements LeaseStore {
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
         acquisitions.incrementAndGet();
         FaultyStore.<AcquireAnswer>inject(
-                onAcquire, callback -> delegate.acquire(request, callback), reply, new AcquireAnswer.Unknown(injectedFailure()));
+                onAcquire,
+                callback -> delegate.acquire(request, callback),
+                reply,
+                new AcquireAnswer.Unknown(injectedFailure()));
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
         renewals.incrementAndGet();
         FaultyStore.<RenewAnswer>inject(
-                onRenew, callback -> delegate.renew(request, callback), reply, new RenewAnswer.Unknown(injectedFailure()));
+                onRenew,
+                callback -> delegate.renew(request, callback),
+                reply,
+                new RenewAnswer.Unknown(injectedFailure()));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         releases.incrementAndGet();
         FaultyStore.<ReleaseAnswer>inject(
-                onRelease, callback -> delegate.release(resource, ticket, callback), reply, new ReleaseAnswer.Unknown(injectedFailure()));
+                onRelease,
+                callback -> delegate.release(resource, ticket, callback),
+                reply,
+                new ReleaseAnswer.Unknown(injectedFailure()));
     }
 
     @Override

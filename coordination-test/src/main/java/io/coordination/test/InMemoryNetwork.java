@@ -152,8 +152,8 @@ public final class InMemoryNetwork {
             withLock(() -> endpoints.remove(address(node)));
             // Close after the write in progress, which a link's closing frame may be waiting for
             findPipes(pipe -> pipe.localNode.equals(node))
-                    .forEach(pipe ->
-                            withLock(() -> schedule(Math.max(time.now().nanos(), pipe.transmissionEndsAt), pipe::close)));
+                    .forEach(pipe -> withLock(
+                            () -> schedule(Math.max(time.now().nanos(), pipe.transmissionEndsAt), pipe::close)));
         }
     }
 
@@ -220,7 +220,8 @@ public final class InMemoryNetwork {
                 schedule(now, () -> listener.closed(reason));
                 if (!unpluggedNodes.contains(localNode) && !unpluggedNodes.contains(remote)) {
                     schedule(
-                            Math.max(now, transmissionEndsAt) + delay, () -> remoteEnd.end("the other end closed the connection."));
+                            Math.max(now, transmissionEndsAt) + delay,
+                            () -> remoteEnd.end("the other end closed the connection."));
                 }
             });
         }

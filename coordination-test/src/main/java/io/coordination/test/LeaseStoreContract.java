@@ -58,8 +58,8 @@ public abstract class LeaseStoreContract {
     @Test
     void leaseStartsNoLaterThanRequestWasSent() {
         LeaseRequest request = request(Resource.of("seat", "counts"), ticket(A), LEASE);
-        AcquireAnswer.Granted granted =
-                expectGranted(this.<AcquireAnswer>reply(callback -> fixture.store().acquire(request, callback)));
+        AcquireAnswer.Granted granted = expectGranted(
+                this.<AcquireAnswer>reply(callback -> fixture.store().acquire(request, callback)));
         assertThat(granted.countsFrom().nanos())
                 .isLessThanOrEqualTo(request.sentAt().nanos());
     }
@@ -95,7 +95,8 @@ public abstract class LeaseStoreContract {
             tokenBases.add(expectGranted(acquire(seat, ticket, LEASE)).tokenBase());
             release(seat, ticket);
         }
-        tokenBases.add(expectGranted(acquire(seat, ticket(A), Duration.ofMillis(100))).tokenBase());
+        tokenBases.add(
+                expectGranted(acquire(seat, ticket(A), Duration.ofMillis(100))).tokenBase());
         fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
         for (int i = 0; i < 200; i++) {
             Resource other = Resource.of("one-off", Integer.toString(i));

@@ -204,7 +204,8 @@ public abstract class LockManagerContract {
         faultyStore.onRelease(Fault.REQUEST_LOST);
         CompletableFuture<Lease> pendingLease = remote.acquireAsync(SEAT, OPTIONS);
         boolean[] lostFirst = new boolean[1];
-        CompletableFuture<Void> orderRecorded = pendingLease.thenAccept(next -> lostFirst[0] = lease.state() == LeaseState.LOST);
+        CompletableFuture<Void> orderRecorded =
+                pendingLease.thenAccept(next -> lostFirst[0] = lease.state() == LeaseState.LOST);
         fixture.pass(LEASE.plusMillis(500).plus(fixture.slack()));
         faultyStore.onRelease(Fault.NONE);
 
@@ -268,9 +269,11 @@ public abstract class LockManagerContract {
         for (Fault fault : List.of(Fault.REQUEST_LOST, Fault.THROWS, Fault.SILENT)) {
             faultyStore.onAcquire(fault);
             int before = faultyStore.acquisitions();
-            CompletableFuture<Lease> pendingLease = local.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(2)));
+            CompletableFuture<Lease> pendingLease =
+                    local.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(2)));
             fixture.pass(Duration.ofMillis(2_500).plus(fixture.slack()));
-            assertThat(awaitRefusal(pendingLease).reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
+            assertThat(awaitRefusal(pendingLease).reason())
+                    .isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
             assertThat(faultyStore.acquisitions() - before).isBetween(1, 25);
         }
     }

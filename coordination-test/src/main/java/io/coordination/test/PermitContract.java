@@ -70,8 +70,8 @@ public abstract class PermitContract {
 
     @Test
     void releasedPermitIsReacquiredWithLargerToken() {
-        Lease released =
-                List.of(acquire(a, NO_WAIT), acquire(a, NO_WAIT), acquire(a, NO_WAIT)).get(1);
+        Lease released = List.of(acquire(a, NO_WAIT), acquire(a, NO_WAIT), acquire(a, NO_WAIT))
+                .get(1);
         await(released.closeAsync());
 
         Lease next = acquire(b, NO_WAIT);

@@ -23,7 +23,10 @@ public record Mutation(String rule, String expectedViolation, Mutant mutant) {
                 .filter(Objects::nonNull)
                 .findFirst());
         assertThat(violation).as("a violation within %d walks", seeds).isPresent();
-        assertThat(String.valueOf(violation.get().getMessage()).lines().findFirst().orElse(""))
+        assertThat(String.valueOf(violation.get().getMessage())
+                        .lines()
+                        .findFirst()
+                        .orElse(""))
                 .matches(expectedViolation);
     }
 

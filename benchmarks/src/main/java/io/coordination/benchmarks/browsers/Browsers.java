@@ -26,7 +26,8 @@ final class Browsers implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             WebSocket socket = client.newWebSocketBuilder()
                     .buildAsync(
-                            Loopback.address(brokers.port(i)).resolve("/stomp"), new FrameListener(i / (count / destinations)))
+                            Loopback.address(brokers.port(i)).resolve("/stomp"),
+                            new FrameListener(i / (count / destinations)))
                     .join();
             sockets.add(
                     socket.sendText("CONNECT\naccept-version:1.2\n\n\0", true).join());

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.browsers;
 
 import io.coordination.benchmarks.loopback.Await;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Heap;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.ResultPage;
@@ -39,7 +39,7 @@ public final class BrowsersSuite {
                 + " Latency is measured from sending one message, with no other in flight, to its"
                 + " arrival at each client.");
         Result unused = measure(3, 30);
-        Goals goals = new Goals();
+        GoalTable goals = new GoalTable();
         List<List<String>> rows = new ArrayList<>();
         for (int destinations : List.of(1, 30, BROWSERS)) {
             Result oneInstance = measure(1, destinations);
@@ -81,7 +81,12 @@ public final class BrowsersSuite {
             List<Double> millis = new ArrayList<>();
             for (int round = 0; round < rounds; round++) {
                 long start = System.nanoTime();
-                send(brokers, browsers, destinations, FRAMES_PER_ROUND / (BROWSERS / destinations), MAX_FRAMES_IN_FLIGHT);
+                send(
+                        brokers,
+                        browsers,
+                        destinations,
+                        FRAMES_PER_ROUND / (BROWSERS / destinations),
+                        MAX_FRAMES_IN_FLIGHT);
                 perSecond.add(FRAMES_PER_ROUND * 1e9 / (System.nanoTime() - start));
                 browsers.latencies = new Latencies();
                 send(brokers, browsers, destinations, LATENCY_SAMPLES, 0);

@@ -2,7 +2,7 @@ package io.coordination.benchmarks.clock;
 
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.ComparisonResult;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Setting;
@@ -18,7 +18,7 @@ public final class ClocksSuite {
 
     private final Comparison comparison;
     private final ResultPage page = new ResultPage("Comparing and merging vector clocks");
-    private final Goals goals = new Goals();
+    private final GoalTable goals = new GoalTable();
 
     public ClocksSuite(Comparison comparison) {
         this.comparison = comparison;

@@ -61,7 +61,10 @@ public final class GrowthSuite {
         try (var app = new SpringApplicationBuilder(Seats.class)
                 .web(WebApplicationType.NONE)
                 .run("--logging.level.root=off", "--spring.main.banner-mode=off", "--coordination.store=local")) {
-            measureScaling("Calls to `@WithLock` with different keys in one transaction", 200, size -> measureLocksInTransaction(app, size));
+            measureScaling(
+                    "Calls to `@WithLock` with different keys in one transaction",
+                    200,
+                    size -> measureLocksInTransaction(app, size));
         }
         measureScaling("Queued operations", 1_000, GrowthSuite::operations);
         measureScaling("Unread messages of 100 bytes, total for sender and receiver", 1_000, WaitingMessages::measure);

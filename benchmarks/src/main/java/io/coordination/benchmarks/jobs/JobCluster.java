@@ -29,7 +29,8 @@ final class JobCluster implements AutoCloseable {
 
     JobCluster(Servers servers, Store store, int size) throws IOException {
         callCounter = new CallCounter(store);
-        List<String> properties = new ArrayList<>(servers.properties(store, Servers.DEFAULT_DELAY, "jobs", callCounter));
+        List<String> properties =
+                new ArrayList<>(servers.properties(store, Servers.DEFAULT_DELAY, "jobs", callCounter));
         properties.add("spring.application.name=jobs");
         properties.add("coordination.peers.enabled=false");
         // Twenty full pools would exceed the server's connection limit
@@ -42,7 +43,8 @@ final class JobCluster implements AutoCloseable {
     /** Replaces all jobs. The period must divide a minute evenly. */
     void schedule(Library library, int jobs, Duration period) {
         String cron = "*/" + period.toSeconds() + " * * * * *";
-        Duration lockAtLeastFor = period.multipliedBy(JobsSuite.LOCK_AT_LEAST_PERCENT).dividedBy(100);
+        Duration lockAtLeastFor =
+                period.multipliedBy(JobsSuite.LOCK_AT_LEAST_PERCENT).dividedBy(100);
         applications.forEach(Application::removeJobs);
         for (Application application : applications) {
             switch (library) {

@@ -2,7 +2,7 @@ package io.coordination.benchmarks.jobs;
 
 import io.coordination.benchmarks.jobs.JobCluster.Result;
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
@@ -36,7 +36,7 @@ public final class JobsSuite {
     private final int jobs;
     private final int instances;
     private final ResultPage page = new ResultPage("Scheduled jobs");
-    private final Goals goals = new Goals();
+    private final GoalTable goals = new GoalTable();
 
     public JobsSuite(int rounds, Map<String, String> environment) {
         this.rounds = rounds;
@@ -140,8 +140,8 @@ public final class JobsSuite {
 
     private void describeSetup() {
         page.addList(List.of(
-                "The servers are the same as in [stores](stores.md): each response takes " + Servers.DEFAULT_DELAY.toMillis()
-                        + " ms, and PostgreSQL flushes each commit.",
+                "The servers are the same as in [stores](stores.md): each response takes "
+                        + Servers.DEFAULT_DELAY.toMillis() + " ms, and PostgreSQL flushes each commit.",
                 instances + " Spring Boot applications run in one JVM, with `coordination.peers.enabled:"
                         + " false`. Each has all jobs and uses Spring's scheduler with the stated number"
                         + " of threads. The default is one thread.",

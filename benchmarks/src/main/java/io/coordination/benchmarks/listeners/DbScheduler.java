@@ -36,15 +36,20 @@ public final class DbScheduler<T> {
      * @param handler runs in the transaction that deletes the task's row
      */
     public DbScheduler(
-            DataSource dataSource, TransactionTemplate transactionTemplate, int threads, Class<T> type, Consumer<T> handler) {
+            DataSource dataSource,
+            TransactionTemplate transactionTemplate,
+            int threads,
+            Class<T> type,
+            Consumer<T> handler) {
         jdbc = new JdbcTemplate(dataSource);
         jdbc.execute(SCHEMA);
         // A one-time task would delete its row in a second transaction, with a second flush
         task = Tasks.custom("order", type)
-                .execute((instance, context) -> (complete, execution) -> transactionTemplate.executeWithoutResult(status -> {
-                    handler.accept(instance.getData());
-                    execution.remove();
-                }));
+                .execute((instance, context) ->
+                        (complete, execution) -> transactionTemplate.executeWithoutResult(status -> {
+                            handler.accept(instance.getData());
+                            execution.remove();
+                        }));
         scheduler = Scheduler.create(dataSource, task)
                 .threads(threads)
                 .pollUsingLockAndFetch(1.0, 4.0)

@@ -24,7 +24,8 @@ final class DirectCalls implements OrderDelivery, DisposableBean {
 
     @Override
     public void publish(Order order) {
-        AfterCommit.register(() -> handlerExecutor.execute(() -> transactionTemplate.executeWithoutResult(status -> shipping.ship(order))));
+        AfterCommit.register(() -> handlerExecutor.execute(
+                () -> transactionTemplate.executeWithoutResult(status -> shipping.ship(order))));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.listeners;
 
 import io.coordination.benchmarks.listeners.Shipping.Progress;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Heap;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
@@ -56,13 +56,14 @@ final class LargeBacklog {
 
     LargeBacklog(Setup setup, int size) {
         if (size <= SMALL_BACKLOG) {
-            throw new IllegalArgumentException("BACKLOG must be greater than " + SMALL_BACKLOG + ", but was " + size + ".");
+            throw new IllegalArgumentException(
+                    "BACKLOG must be greater than " + SMALL_BACKLOG + ", but was " + size + ".");
         }
         this.setup = setup;
         this.size = size;
     }
 
-    void addTo(ResultPage page, Goals goals) throws IOException, InterruptedException {
+    void addTo(ResultPage page, GoalTable goals) throws IOException, InterruptedException {
         List<List<String>> rows = new ArrayList<>();
         for (Origin origin : Origin.values()) {
             Result small = measure(origin, SMALL_BACKLOG);
@@ -129,7 +130,8 @@ final class LargeBacklog {
                 // Start at a commit after the garbage collections, so that they are excluded from the time
                 Progress from = shipping.await(shipping.progress().shipped() + 1);
                 Progress to = shipping.await(from.shipped() + SMALL_BACKLOG);
-                double rate = Shop.perSecond(to.shipped() - from.shipped(), to.latestCommitAt() - from.latestCommitAt());
+                double rate =
+                        Shop.perSecond(to.shipped() - from.shipped(), to.latestCommitAt() - from.latestCommitAt());
                 slowestRate = Math.min(slowestRate, rate);
                 heap = Math.max(heap, Heap.usedBytes());
             }

@@ -2,7 +2,7 @@ package io.coordination.benchmarks.listeners;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
@@ -45,7 +45,7 @@ public final class ListenersSuite {
     private final int orders;
     private final int backlog;
     private final ResultPage page = new ResultPage("Listeners that run once per application");
-    private final Goals goals = new Goals();
+    private final GoalTable goals = new GoalTable();
     private final Map<String, Shop> shops = new LinkedHashMap<>();
 
     public ListenersSuite(int rounds, Duration iteration, Map<String, String> environment) {
@@ -86,8 +86,8 @@ public final class ListenersSuite {
 
     private void describeSetup(Setup setup) {
         page.addList(List.of(
-                "The servers are the same as in [stores](stores.md): each response takes " + Servers.DEFAULT_DELAY.toMillis()
-                        + " ms, and the databases flush each commit.",
+                "The servers are the same as in [stores](stores.md): each response takes "
+                        + Servers.DEFAULT_DELAY.toMillis() + " ms, and the databases flush each commit.",
                 "Each row is a Spring Boot application with its own database, a pool of " + setup.poolSize()
                         + " connections, " + setup.publishers() + " publishing threads and " + threads
                         + " handler threads. The starter also opens its usual connections outside the" + " pool.",
@@ -116,7 +116,8 @@ public final class ListenersSuite {
                     starter(store),
                     instances.start(starter, Shipping.class, DurableTopic.class, DurableTopic.Listener.class));
             if (store == Store.POSTGRESQL) {
-                started.put(MODULITH, instances.start(setup.modulith(), Shipping.class, ModulithEvents.class));
+                started.put(
+                        MODULITH, instances.start(setup.modulithProperties(), Shipping.class, ModulithEvents.class));
                 List<String> scheduler = setup.propertiesWithoutStore(store, Servers.DEFAULT_DELAY, "scheduler");
                 started.put(DB_SCHEDULER, instances.start(scheduler, Shipping.class, ScheduledTasks.class));
             }
@@ -229,7 +230,8 @@ public final class ListenersSuite {
         for (Store store : DATABASES) {
             for (String label : List.of(starter(store), remoteListenerLabel(store))) {
                 double median = millis(Objects.requireNonNull(latencies.get(label)), 0.5);
-                goals.addUpperBound("Idle, " + label.replace("**", "") + ": median, ms", 20, Spread.of(List.of(median)));
+                goals.addUpperBound(
+                        "Idle, " + label.replace("**", "") + ": median, ms", 20, Spread.of(List.of(median)));
             }
         }
     }

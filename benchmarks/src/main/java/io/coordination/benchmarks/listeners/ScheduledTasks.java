@@ -12,9 +12,16 @@ final class ScheduledTasks implements OrderDelivery, DisposableBean {
     private final DbScheduler<Order> scheduler;
 
     ScheduledTasks(
-            Shipping shipping, DataSource dataSource, TransactionTemplate transactionTemplate, @Value(THREADS) int threads) {
+            Shipping shipping,
+            DataSource dataSource,
+            TransactionTemplate transactionTemplate,
+            @Value(THREADS) int threads) {
         scheduler = new DbScheduler<>(
-                new TransactionAwareDataSourceProxy(dataSource), transactionTemplate, threads, Order.class, shipping::ship);
+                new TransactionAwareDataSourceProxy(dataSource),
+                transactionTemplate,
+                threads,
+                Order.class,
+                shipping::ship);
     }
 
     @Override

@@ -40,7 +40,7 @@ record Setup(Servers servers, int threads) {
         return properties;
     }
 
-    List<String> modulith() throws IOException {
+    List<String> modulithProperties() throws IOException {
         List<String> properties = propertiesWithoutStore(Store.POSTGRESQL, Servers.DEFAULT_DELAY, "modulith");
         properties.add(ModulithFilter.PROPERTY + "=true");
         properties.add("spring.modulith.events.completion-mode=delete");

@@ -59,7 +59,9 @@ final class Shop {
         runOnAllPublishers(() -> transactionTemplate.executeWithoutResult(status -> {
             try {
                 long first = lastId.getAndAdd(ordersPerPublisher) + 1;
-                List<Long> ids = LongStream.range(first, first + ordersPerPublisher).boxed().toList();
+                List<Long> ids = LongStream.range(first, first + ordersPerPublisher)
+                        .boxed()
+                        .toList();
                 jdbc.batchUpdate(INSERT_ORDER, ids, ordersPerPublisher, (statement, id) -> statement.setLong(1, id));
                 ids.forEach(id -> delivery.publish(new Order(id, keyOfOrder.applyAsLong(id))));
             } finally {
@@ -67,7 +69,9 @@ final class Shop {
             }
             start.accumulateAndGet(System.nanoTime(), Math::min);
         }));
-        return perSecond((long) ordersPerPublisher * publishers, shipping.await(lastId.get()).latestCommitAt() - start.get());
+        return perSecond(
+                (long) ordersPerPublisher * publishers,
+                shipping.await(lastId.get()).latestCommitAt() - start.get());
     }
 
     /** Publishes each order in its own transaction, without pausing. */

@@ -22,7 +22,8 @@ final class BaselineGroup implements Group {
     BaselineGroup(Links links, MessageListener listener) {
         for (Links.Endpoint endpoint : links.endpoints()) {
             int member = channels.size();
-            endpoint.channel().receive(DESTINATION, (from, body) -> listener.onMessage(member, ByteBuffer.wrap(body.bytes())));
+            endpoint.channel()
+                    .receive(DESTINATION, (from, body) -> listener.onMessage(member, ByteBuffer.wrap(body.bytes())));
             channels.add(endpoint.channel());
         }
     }
@@ -33,7 +34,8 @@ final class BaselineGroup implements Group {
         for (int other = 0; other < channels.size(); other++) {
             if (other != member) {
                 String node = Links.node(other);
-                Await.until(() -> channels.get(member).send(node, Lane.DATA, DESTINATION, body), "the link has capacity");
+                Await.until(
+                        () -> channels.get(member).send(node, Lane.DATA, DESTINATION, body), "the link has capacity");
             }
         }
     }

@@ -48,7 +48,8 @@ final class JGroupsGroup implements Group {
      * Enables {@code TCP_NODELAY}, as {@code tcp-low-latency.xml} does. Otherwise, a message would wait until the
      * previous one is acknowledged.
      */
-    private static ProtocolStackConfigurator stack(int port, String hosts, Map<String, String> tcpProperties) throws Exception {
+    private static ProtocolStackConfigurator stack(int port, String hosts, Map<String, String> tcpProperties)
+            throws Exception {
         Map<String, Map<String, String>> overrides = Map.of(
                 "TCP",
                 Map.of(

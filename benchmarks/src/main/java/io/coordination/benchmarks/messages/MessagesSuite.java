@@ -2,7 +2,7 @@ package io.coordination.benchmarks.messages;
 
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.EnumVariables;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
@@ -47,7 +47,7 @@ public final class MessagesSuite {
     private final Duration iterationTime;
     private final Set<Part> parts;
     private final ResultPage page = new ResultPage("Messages between instances");
-    private final Goals goals = new Goals();
+    private final GoalTable goals = new GoalTable();
 
     public MessagesSuite(int rounds, Duration iterationTime, Map<String, String> environment) {
         this.rounds = rounds;
@@ -130,13 +130,18 @@ public final class MessagesSuite {
         return members + " members, " + Spread.formatNumber(bytes) + " bytes";
     }
 
-    private Map<Implementation, List<Trial>> measure(MessagingComparison comparison, int bytes, int firstWarmUp) throws Exception {
+    private Map<Implementation, List<Trial>> measure(MessagingComparison comparison, int bytes, int firstWarmUp)
+            throws Exception {
         comparison.warmUp(bytes, bytes == PAYLOAD_SIZES.get(0) ? firstWarmUp : WARM_UP_ITERATIONS, iterationTime);
         return comparison.run(bytes, rounds, iterationTime);
     }
 
     private void addJGroupsGoals(
-            Map<Implementation, List<Trial>> trials, Implementation subject, Implementation jgroups, int bytes, String setting) {
+            Map<Implementation, List<Trial>> trials,
+            Implementation subject,
+            Implementation jgroups,
+            int bytes,
+            String setting) {
         goals.addLowerBound(
                 "throughput relative to JGroups, " + setting,
                 bytes == PAYLOAD_SIZES.get(0) ? 0.5 : 0.7,
@@ -177,11 +182,14 @@ public final class MessagesSuite {
         trials.forEach((implementation, implementationTrials) -> rows.add(List.of(
                 implementation.label(),
                 Spread.of(values(implementationTrials, Trial::perSecond)).format(),
-                ratio(trials, implementation, Implementation.BASELINE, Trial::perSecond).format(),
+                ratio(trials, implementation, Implementation.BASELINE, Trial::perSecond)
+                        .format(),
                 ratio(trials, implementation, jgroups, Trial::perSecond).format(),
                 Spread.of(values(implementationTrials, Trial::median)).format(),
-                Spread.formatNumber(Spread.of(values(implementationTrials, Trial::p99)).median()),
-                ratio(trials, implementation, Implementation.BASELINE, Trial::median).format(),
+                Spread.formatNumber(
+                        Spread.of(values(implementationTrials, Trial::p99)).median()),
+                ratio(trials, implementation, Implementation.BASELINE, Trial::median)
+                        .format(),
                 ratio(trials, implementation, jgroups, Trial::median).format())));
         return rows;
     }
@@ -193,7 +201,9 @@ public final class MessagesSuite {
             Overhead overhead = Overhead.of(members);
             perMessage.add(overhead.perMessage());
             rows.add(List.of(
-                    members + " members", Spread.formatNumber(overhead.perMessage()), Spread.formatNumber(overhead.perReport())));
+                    members + " members",
+                    Spread.formatNumber(overhead.perMessage()),
+                    Spread.formatNumber(overhead.perReport())));
         }
         page.addTable(
                 "Overhead in bytes, with two members publishing and the others only receiving",
@@ -213,10 +223,14 @@ public final class MessagesSuite {
 
     private void measureUnderLoad(MessagingComparison comparison) throws Exception {
         List<List<String>> rows = new ArrayList<>();
-        for (int rate : List.of(SteadyLoad.MESSAGES_PER_SECOND, 10 * SteadyLoad.MESSAGES_PER_SECOND, 100 * SteadyLoad.MESSAGES_PER_SECOND)) {
+        for (int rate : List.of(
+                SteadyLoad.MESSAGES_PER_SECOND,
+                10 * SteadyLoad.MESSAGES_PER_SECOND,
+                100 * SteadyLoad.MESSAGES_PER_SECOND)) {
             List<String> row = new ArrayList<>(List.of(Spread.formatNumber(rate) + " per second"));
             for (Implementation implementation : List.of(Implementation.CAUSAL, Implementation.JGROUPS)) {
-                Trial trial = comparison.runAtRate(implementation, PAYLOAD_SIZES.get(0), rate, iterationTime.multipliedBy(2));
+                Trial trial =
+                        comparison.runAtRate(implementation, PAYLOAD_SIZES.get(0), rate, iterationTime.multipliedBy(2));
                 row.add(Spread.formatNumber(trial.median()));
                 row.add(Spread.formatNumber(trial.p99()));
             }
@@ -232,7 +246,8 @@ public final class MessagesSuite {
         List<List<String>> rows = new ArrayList<>();
         for (int members : SCALING_MEMBER_COUNTS) {
             ScalingCost growth = ScalingCost.of(members, iterationTime);
-            rows.add(List.of(members + " members", Spread.formatNumber(growth.micros()), Spread.formatNumber(growth.bytes())));
+            rows.add(List.of(
+                    members + " members", Spread.formatNumber(growth.micros()), Spread.formatNumber(growth.bytes())));
         }
         page.addTable(
                 "All members publish 100 bytes concurrently, in memory",

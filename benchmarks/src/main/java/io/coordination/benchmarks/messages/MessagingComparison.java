@@ -30,9 +30,12 @@ final class MessagingComparison implements Closeable {
     static MessagingComparison startUnencrypted(int memberCount) throws Exception {
         MessagingComparison comparison = new MessagingComparison(memberCount);
         Links listed = Links.withMemberList(memberCount);
-        comparison.groups.put(Implementation.BASELINE, new BaselineGroup(listed, comparison.receipts(Implementation.BASELINE)));
+        comparison.groups.put(
+                Implementation.BASELINE, new BaselineGroup(listed, comparison.receipts(Implementation.BASELINE)));
         comparison.startCausalOrder(Implementation.CAUSAL, listed);
-        comparison.groups.put(Implementation.JGROUPS, new JGroupsGroup(memberCount, Map.of(), comparison.receipts(Implementation.JGROUPS)));
+        comparison.groups.put(
+                Implementation.JGROUPS,
+                new JGroupsGroup(memberCount, Map.of(), comparison.receipts(Implementation.JGROUPS)));
         return comparison;
     }
 
@@ -40,7 +43,8 @@ final class MessagingComparison implements Closeable {
     static MessagingComparison startEncrypted(int memberCount) throws Exception {
         MessagingComparison comparison = new MessagingComparison(memberCount);
         Links listed = Links.withMemberList(memberCount);
-        comparison.groups.put(Implementation.BASELINE, new BaselineGroup(listed, comparison.receipts(Implementation.BASELINE)));
+        comparison.groups.put(
+                Implementation.BASELINE, new BaselineGroup(listed, comparison.receipts(Implementation.BASELINE)));
         comparison.open(listed);
         comparison.startCausalOrder(Implementation.CAUSAL_ENCRYPTED, Links.withDiscovery(memberCount));
         try (JGroupsTls tls = new JGroupsTls()) {
@@ -83,7 +87,8 @@ final class MessagingComparison implements Closeable {
             for (Implementation implementation : groups.keySet()) {
                 Trial trial = trial(implementation, payloadSize, iterationTime.multipliedBy(MEASURED_ITERATIONS));
                 trials.computeIfAbsent(implementation, key -> new ArrayList<>()).add(trial);
-                System.out.println(memberCount + " members, " + payloadSize + " bytes: " + implementation + " " + trial);
+                System.out.println(
+                        memberCount + " members, " + payloadSize + " bytes: " + implementation + " " + trial);
             }
         }
         return trials;
@@ -95,7 +100,9 @@ final class MessagingComparison implements Closeable {
             throw new IllegalStateException(implementation + " was not started.");
         }
         double perSecond = new SaturationLoad(group, receipts(implementation), payloadSize).run(duration);
-        return Trial.of(perSecond, SteadyLoad.run(group, receipts(implementation), payloadSize, SteadyLoad.MESSAGES_PER_SECOND, duration));
+        return Trial.of(
+                perSecond,
+                SteadyLoad.run(group, receipts(implementation), payloadSize, SteadyLoad.MESSAGES_PER_SECOND, duration));
     }
 
     /** Runs a trial in which one member publishes at the given rate. */

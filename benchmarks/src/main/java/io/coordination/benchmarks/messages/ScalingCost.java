@@ -34,7 +34,8 @@ record ScalingCost(double micros, double bytes) {
             unused = new SaturationLoad(group, receipts, PAYLOAD_SIZE).run(duration);
             double received = receipts.total() - before;
             return new ScalingCost(
-                    (processCpuTime() - cpuTimeBefore) / NANOS_PER_MICRO / received, bytes.sum() / received - PAYLOAD_SIZE);
+                    (processCpuTime() - cpuTimeBefore) / NANOS_PER_MICRO / received,
+                    bytes.sum() / received - PAYLOAD_SIZE);
         }
     }
 
@@ -50,7 +51,8 @@ record ScalingCost(double micros, double bytes) {
         InMemoryGroup(int memberCount, MessageListener listener, LongAdder bytes) throws InterruptedException {
             for (CountingChannel channel : CountingChannel.of(memberCount, bytes::add)) {
                 int number = members.size();
-                CrossInstanceSynchronizer member = new SynchronizerBuilder(channel.self(), CausalGroup.PASS_THROUGH_CODEC)
+                CrossInstanceSynchronizer member = new SynchronizerBuilder(
+                                channel.self(), CausalGroup.PASS_THROUGH_CODEC)
                         .channel(channel)
                         .build();
                 member.subscribe(Subscriber.of(

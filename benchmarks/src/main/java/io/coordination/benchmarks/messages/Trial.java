@@ -16,6 +16,7 @@ record Trial(double perSecond, double median, double p99) {
     private static final double P99 = 0.99;
 
     static Trial of(double perSecond, List<Latencies> latencies) {
-        return new Trial(perSecond, Latencies.quantileMicros(latencies, MEDIAN), Latencies.quantileMicros(latencies, P99));
+        return new Trial(
+                perSecond, Latencies.quantileMicros(latencies, MEDIAN), Latencies.quantileMicros(latencies, P99));
     }
 }

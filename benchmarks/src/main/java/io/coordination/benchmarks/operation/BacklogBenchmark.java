@@ -39,7 +39,8 @@ final class BacklogBenchmark {
         boolean isBaseline = Boolean.parseBoolean(arguments[0]);
         Map<Integer, List<Cost>> costsByLength = new TreeMap<>();
         for (int pass = 0; pass < WARM_UP_PASSES + PASSES; pass++) {
-            try (PrioritizedQueue queue = isBaseline ? new PriorityPool(2 * TOTAL) : OperationQueue.withMeters(2 * TOTAL)) {
+            try (PrioritizedQueue queue =
+                    isBaseline ? new PriorityPool(2 * TOTAL) : OperationQueue.withMeters(2 * TOTAL)) {
                 Map<Integer, Cost> costs = new BacklogBenchmark().measure(queue);
                 if (pass >= WARM_UP_PASSES) {
                     costs.forEach((queued, cost) -> costsByLength
@@ -89,7 +90,8 @@ final class BacklogBenchmark {
 
     private void submit(PrioritizedQueue queue, int from, int to) {
         for (int number = from; number < to; number++) {
-            if (queue.submit(PRIORITIES[number % PRIORITIES.length], this::recordDequeue).isDone()) {
+            if (queue.submit(PRIORITIES[number % PRIORITIES.length], this::recordDequeue)
+                    .isDone()) {
                 throw new IllegalStateException("Operations must not run while the execution slot is occupied.");
             }
         }

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.operation;
 
 import io.coordination.benchmarks.operation.BacklogBenchmark.Cost;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.JvmLauncher;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
@@ -31,12 +31,12 @@ final class BacklogTables {
         for (int round = 0; round < rounds; round++) {
             poolCosts.add(run(true));
             operationCosts.add(run(false));
-            System.out.println(
-                    "Backlog, round " + (round + 1) + ": " + poolCosts.get(round) + " vs. " + operationCosts.get(round));
+            System.out.println("Backlog, round " + (round + 1) + ": " + poolCosts.get(round) + " vs. "
+                    + operationCosts.get(round));
         }
     }
 
-    void addTo(ResultPage page, Goals goals) {
+    void addTo(ResultPage page, GoalTable goals) {
         addTable(page, "Time to enqueue one more, with mixed priorities, in nanoseconds", Cost::enqueueNanos);
         addTable(page, "Time to dequeue and run the next one, with an empty body, in nanoseconds", Cost::dequeueNanos);
         page.addParagraph("Each runs in its own JVM with 3 GiB of heap, with meters."
@@ -74,7 +74,10 @@ final class BacklogTables {
     }
 
     private static Map<Integer, Cost> run(boolean baseline) throws IOException, InterruptedException {
-        return BacklogBenchmark.parse(
-                JvmLauncher.run(System.getProperty("java.class.path"), HEAP_OPTIONS, BacklogBenchmark.class, Boolean.toString(baseline)));
+        return BacklogBenchmark.parse(JvmLauncher.run(
+                System.getProperty("java.class.path"),
+                HEAP_OPTIONS,
+                BacklogBenchmark.class,
+                Boolean.toString(baseline)));
     }
 }

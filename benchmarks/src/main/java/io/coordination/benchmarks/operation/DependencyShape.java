@@ -68,7 +68,10 @@ enum DependencyShape {
 
         /** Returns the cost per operation. */
         Cost perOperation() {
-            return new Cost(submitNanos / (DEPENDENCY_COUNT + 1), runNanos / (DEPENDENCY_COUNT + 1), bytes / (DEPENDENCY_COUNT + 1));
+            return new Cost(
+                    submitNanos / (DEPENDENCY_COUNT + 1),
+                    runNanos / (DEPENDENCY_COUNT + 1),
+                    bytes / (DEPENDENCY_COUNT + 1));
         }
     }
 

@@ -31,7 +31,8 @@ final class FootprintTables {
                                 Spread.formatNumber(QueueFootprint.measureMixedPriorities(new PriorityPool(CAPACITY)))),
                         List.of(
                                 "**operation**",
-                                Spread.formatNumber(QueueFootprint.measureSinglePriority(OperationQueue.withMeters(CAPACITY))),
+                                Spread.formatNumber(
+                                        QueueFootprint.measureSinglePriority(OperationQueue.withMeters(CAPACITY))),
                                 Spread.formatNumber(
                                         QueueFootprint.measureMixedPriorities(OperationQueue.withMeters(CAPACITY))))));
         addDependencyTable(page, false, "Dependencies, submitted one by one");
@@ -41,7 +42,8 @@ final class FootprintTables {
                 + " Bytes include the operations themselves, which list their dependencies.");
     }
 
-    private static void addDependencyTable(ResultPage page, boolean asBatch, String heading) throws InterruptedException {
+    private static void addDependencyTable(ResultPage page, boolean asBatch, String heading)
+            throws InterruptedException {
         Map<DependencyShape, List<DependencyShape.Cost>> costsByShape = new EnumMap<>(DependencyShape.class);
         for (int pass = 0; pass < WARM_UP_PASSES + PASSES; pass++) {
             DependencyShape.Cost baseline = DependencyShape.NONE.measure(asBatch);

@@ -3,7 +3,7 @@ package io.coordination.benchmarks.operation;
 import dev.failsafe.Failsafe;
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.ComparisonResult;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Setting;
@@ -22,7 +22,8 @@ public final class OperationsSuite {
     private static final Subject METERED_SUBMIT = submitSubject("operations", "**`submit`**, with meters");
 
     private static final List<Subject> SUBMIT_SUBJECTS = List.of(
-            submitSubject("priorityPool", "single-threaded `ThreadPoolExecutor` with a `PriorityBlockingQueue` (reference)"),
+            submitSubject(
+                    "priorityPool", "single-threaded `ThreadPoolExecutor` with a `PriorityBlockingQueue` (reference)"),
             METERED_SUBMIT,
             submitSubject("operationsWithoutMeters", "**`submit`**, without meters"),
             submitSubject("resilience4j", "Resilience4j, `ThreadPoolBulkhead` and `TimeLimiter`"),
@@ -38,7 +39,7 @@ public final class OperationsSuite {
     private final int rounds;
     private final Comparison comparison;
     private final ResultPage page = new ResultPage("Sequential operations");
-    private final Goals goals = new Goals();
+    private final GoalTable goals = new GoalTable();
 
     /** Creates a suite with the given number of rounds. The comparison must use the same number. */
     public OperationsSuite(int rounds, Comparison comparison) {

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.page;
 
 import io.coordination.benchmarks.loopback.Loopback;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.lock.DistributedLockManager;
@@ -58,7 +58,8 @@ public final class PageSuite {
                         .run());
             }
             for (int i = 0; i < LOCKS; i++) {
-                leases.add(instances.get(i % INSTANCES)
+                leases.add(instances
+                        .get(i % INSTANCES)
                         .getBean(DistributedLockManager.class)
                         .acquire(Resource.of("order", "" + i)));
             }
@@ -96,7 +97,7 @@ public final class PageSuite {
         ResultPage page = new ResultPage("The page about all instances");
         page.addParagraph(
                 "50 applications in one JVM hold 200 locks each, and are linked to the one that is asked. 20 views, from the call of the endpoint to its JSON, without HTTP and browser. Processor time is that of the caller and of the three busiest threads of links and page: one instance has no more. The page asks every 5 s.");
-        new Goals()
+        new GoalTable()
                 .addUpperBound("seconds for the first view", 1, Spread.of(seconds.subList(0, 1)))
                 .addUpperBound("seconds for later views", 1, Spread.of(seconds.subList(1, VIEWS)))
                 .addLowerBound("instances that answered", INSTANCES, Spread.of(responseCounts))

@@ -20,7 +20,7 @@ final class Database implements Closeable {
         this.server = server;
     }
 
-    static Database postgres() throws IOException {
+    static Database startPostgres() throws IOException {
         return new Database(EmbeddedPostgres.builder()
                 .setServerConfig("synchronous_commit", "off")
                 .start());

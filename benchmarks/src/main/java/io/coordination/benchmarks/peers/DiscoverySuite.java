@@ -5,7 +5,7 @@ import io.coordination.benchmarks.loopback.Await;
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Redis;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
@@ -33,7 +33,7 @@ public final class DiscoverySuite {
     private static final int MESSAGES_PER_SECOND = 1_000;
     private static final int BURST_MESSAGES = 20_000;
 
-    private final Goals goals = new Goals();
+    private final GoalTable goals = new GoalTable();
     private final List<DiscoveredInstance> instances = new ArrayList<>();
     private int startedCount;
 
@@ -45,7 +45,7 @@ public final class DiscoverySuite {
                 + " instances start three times; the first time, their code is not yet compiled."
                 + " A start that has not finished after 60 s is aborted and counts as 60 s."
                 + " Their 1,225 TLS handshakes share the cores of this machine." + " Messages are 100 bytes long.");
-        try (Database postgres = Database.postgres()) {
+        try (Database postgres = Database.startPostgres()) {
             new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.pool());
             measure("PostgreSQL", self -> DiscoveredInstance.StoreAccess.of(postgres, self));
         }
@@ -112,7 +112,8 @@ public final class DiscoverySuite {
                 prefix + "seconds until a stopped instance is reported as gone",
                 1,
                 singleValue(measureSeconds(
-                        last::leave, instance -> instance.countMembers(member -> member.state() != MemberState.GONE) == 1)));
+                        last::leave,
+                        instance -> instance.countMembers(member -> member.state() != MemberState.GONE) == 1)));
         last.close();
         closeAll();
     }

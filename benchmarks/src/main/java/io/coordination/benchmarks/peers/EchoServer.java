@@ -82,8 +82,8 @@ final class EchoServer {
                 throws IOException, ServletException {
             ServerContainer container =
                     (ServerContainer) getServletContext().getAttribute("jakarta.websocket.server.ServerContainer");
-            ServerEndpointConfig config =
-                    ServerEndpointConfig.Builder.create(EchoEndpoint.class, "/echo").build();
+            ServerEndpointConfig config = ServerEndpointConfig.Builder.create(EchoEndpoint.class, "/echo")
+                    .build();
             try {
                 container.upgradeHttpToWebSocket(request, response, config, Map.of());
             } catch (DeploymentException e) {

@@ -70,7 +70,8 @@ final class ElectionProcess {
         System.out.println(event + " " + System.nanoTime());
     }
 
-    private static StepDown startCoordinator(int processIndex, boolean isFirstStart, String ports) throws InterruptedException {
+    private static StepDown startCoordinator(int processIndex, boolean isFirstStart, String ports)
+            throws InterruptedException {
         Map<String, URI> members = new TreeMap<>();
         List<Integer> portNumbers =
                 List.of(ports.split(",")).stream().map(Integer::valueOf).toList();

@@ -5,7 +5,7 @@ import io.coordination.benchmarks.loopback.ChildProcess;
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Redis;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
@@ -85,7 +85,7 @@ public final class FailoverSuite {
         page.addTable("Milliseconds until another process leads", List.of("", "killed", "steps down"), rows);
         page.addParagraph("A bare round trip takes " + Spread.formatNumber(roundTrip) + " ms here.");
         double limit = ElectionProcess.LEASE.toMillis() + 5 * roundTrip;
-        new Goals()
+        new GoalTable()
                 .addUpperBound(
                         "ms until another process leads after a kill: the lease plus 5 round trips",
                         limit,
@@ -147,7 +147,11 @@ public final class FailoverSuite {
                 return new ChildProcess(
                         List.of(),
                         ElectionProcess.class,
-                        List.of(implementation.name(), Integer.toString(processIndex), Boolean.toString(isFirstStart), address));
+                        List.of(
+                                implementation.name(),
+                                Integer.toString(processIndex),
+                                Boolean.toString(isFirstStart),
+                                address));
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException("Failed to start a member.", e);
             }

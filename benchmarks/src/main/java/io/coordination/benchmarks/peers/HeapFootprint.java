@@ -87,7 +87,10 @@ final class HeapFootprint {
     private static PeerChannel createChannel(
             String node, int port, Map<String, URI> members, SystemTimeSource time, SystemScheduler scheduler) {
         return new PeerChannelBuilder(
-                        new ProcessId(node, System.currentTimeMillis()), Loopback.createTransport(port), time, scheduler)
+                        new ProcessId(node, System.currentTimeMillis()),
+                        Loopback.createTransport(port),
+                        time,
+                        scheduler)
                 .members(members)
                 .secret(Loopback.SECRET)
                 .build();

@@ -58,7 +58,8 @@ final class Load {
         return Trial.of((System.nanoTime() - start) / NANOS_PER_SECOND, acquireLatencies, releaseLatencies);
     }
 
-    private void runLoop(Client client, long endNanos, Latencies acquireTimes, Latencies releaseTimes) throws Exception {
+    private void runLoop(Client client, long endNanos, Latencies acquireTimes, Latencies releaseTimes)
+            throws Exception {
         long releasedAt = System.nanoTime();
         do {
             long startedAt = releasedAt;

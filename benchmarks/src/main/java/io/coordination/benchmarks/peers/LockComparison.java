@@ -60,7 +60,8 @@ final class LockComparison implements Closeable {
             for (LockImplementation implementation : locksByImplementation.keySet()) {
                 Trial trial = new Load(getClients(implementation).subList(0, clientCount), nameCount)
                         .run(iterationDuration.multipliedBy(3));
-                results.computeIfAbsent(implementation, key -> new ArrayList<>()).add(trial);
+                results.computeIfAbsent(implementation, key -> new ArrayList<>())
+                        .add(trial);
                 System.out.println(clientCount + " clients, " + nameCount + " names: " + implementation + " " + trial);
             }
         }
@@ -76,7 +77,7 @@ final class LockComparison implements Closeable {
         for (int round = 0; round <= rounds; round++) {
             for (LockImplementation implementation : locksByImplementation.keySet()) {
                 List<Client> pair = getClients(implementation).subList(0, 2);
-                Latencies latencies = implementation == LockImplementation.LIMIT
+                Latencies latencies = implementation == LockImplementation.BASELINE
                         ? HandOver.measureBaseline(pair.get(0), HANDOVERS)
                         : new HandOver(pair, HANDOVERS).run();
                 if (round > 0) {

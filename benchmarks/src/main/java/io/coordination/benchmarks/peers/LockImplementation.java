@@ -2,7 +2,7 @@ package io.coordination.benchmarks.peers;
 
 /** The lock implementations that are compared. */
 enum LockImplementation {
-    LIMIT("one bare WebSocket round trip (limit)", RawEcho::new),
+    BASELINE("one bare WebSocket round trip (limit)", RawEcho::new),
     LEASE("**lease**, majority of three voters", Voters::new),
     CURATOR("Curator `InterProcessMutex`, three ZooKeepers", CuratorLocks::new),
     REDISSON("Redisson `RLock`, one Redis", RedissonLocks::new),

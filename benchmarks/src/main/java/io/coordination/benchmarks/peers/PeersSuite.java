@@ -2,7 +2,7 @@ package io.coordination.benchmarks.peers;
 
 import com.hazelcast.core.Hazelcast;
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
@@ -57,14 +57,23 @@ public final class PeersSuite {
                     "From the release call on one instance until the acquire call returns on another",
                     List.of("", "µs", "99th percentile", "round trips"),
                     handOverRows(handOver));
-            new Goals()
+            new GoalTable()
                     .addUpperBound(
                             "acquire, one client, in round trips",
                             2,
                             acquireInRoundTrips(uncontended, LockImplementation.LEASE))
-                    .addLowerBound("of Curator's throughput, one client", 3, throughputRatio(uncontended, LockImplementation.CURATOR))
-                    .addLowerBound("of Curator's throughput, contended", 5, throughputRatio(contended, LockImplementation.CURATOR))
-                    .addLowerBound("of Redisson's throughput, contended", 1, throughputRatio(contended, LockImplementation.REDISSON))
+                    .addLowerBound(
+                            "of Curator's throughput, one client",
+                            3,
+                            throughputRatio(uncontended, LockImplementation.CURATOR))
+                    .addLowerBound(
+                            "of Curator's throughput, contended",
+                            5,
+                            throughputRatio(contended, LockImplementation.CURATOR))
+                    .addLowerBound(
+                            "of Redisson's throughput, contended",
+                            1,
+                            throughputRatio(contended, LockImplementation.REDISSON))
                     .addUpperBound("hand-over, in round trips", 2, inRoundTrips(handOver, LockImplementation.LEASE))
                     .addTo(page);
         }
@@ -73,7 +82,9 @@ public final class PeersSuite {
                 "Heap bytes, summed over all instances",
                 List.of("", "bytes"),
                 List.of(
-                        List.of("a held lease: its holder and three voters", Spread.formatNumber(HeapFootprint.measureBytesPerLease())),
+                        List.of(
+                                "a held lease: its holder and three voters",
+                                Spread.formatNumber(HeapFootprint.measureBytesPerLease())),
                         List.of("a link: both ends", Spread.formatNumber(HeapFootprint.measureBytesPerLink()))));
         return page;
     }
@@ -124,7 +135,9 @@ public final class PeersSuite {
     private static List<List<String>> handOverRows(Map<LockImplementation, List<Latencies>> results) {
         List<List<String>> rows = new ArrayList<>();
         results.forEach((implementation, measured) -> rows.add(List.of(
-                implementation == LockImplementation.LIMIT ? "one bare round trip after the same pause" : implementation.label(),
+                implementation == LockImplementation.BASELINE
+                        ? "one bare round trip after the same pause"
+                        : implementation.label(),
                 formatSpread(measured, round -> Latencies.quantileMicros(List.of(round), 0.5)),
                 formatMedian(measured, round -> Latencies.quantileMicros(List.of(round), 0.99)),
                 inRoundTrips(results, implementation).format())));
@@ -152,8 +165,9 @@ public final class PeersSuite {
                 + " front of each port. Idle traffic is subtracted from the per-lock figures.");
     }
 
-    private static Spread acquireInRoundTrips(Map<LockImplementation, List<Trial>> results, LockImplementation measured) {
-        return ratios(results, measured, LockImplementation.LIMIT, Trial::acquireMedian);
+    private static Spread acquireInRoundTrips(
+            Map<LockImplementation, List<Trial>> results, LockImplementation measured) {
+        return ratios(results, measured, LockImplementation.BASELINE, Trial::acquireMedian);
     }
 
     private static Spread throughputRatio(Map<LockImplementation, List<Trial>> results, LockImplementation competitor) {
@@ -161,12 +175,16 @@ public final class PeersSuite {
     }
 
     private static Spread inRoundTrips(Map<LockImplementation, List<Latencies>> results, LockImplementation measured) {
-        return ratios(results, measured, LockImplementation.LIMIT, round -> Latencies.quantileMicros(List.of(round), 0.5));
+        return ratios(
+                results, measured, LockImplementation.BASELINE, round -> Latencies.quantileMicros(List.of(round), 0.5));
     }
 
     /** Computes the ratio separately for each round. */
     private static <T> Spread ratios(
-            Map<LockImplementation, List<T>> results, LockImplementation first, LockImplementation second, ToDoubleFunction<T> metric) {
+            Map<LockImplementation, List<T>> results,
+            LockImplementation first,
+            LockImplementation second,
+            ToDoubleFunction<T> metric) {
         return Spread.ofPairs(
                 values(Objects.requireNonNull(results.get(first)), metric),
                 values(Objects.requireNonNull(results.get(second)), metric),

@@ -41,7 +41,8 @@ final class RawEcho implements Locks {
     @Override
     public Client client(int instance) {
         EchoClient client = new EchoClient();
-        client.socket = httpClients.get(instance)
+        client.socket = httpClients
+                .get(instance)
                 .newWebSocketBuilder()
                 .buildAsync(server.address(), client)
                 .join();

@@ -95,7 +95,8 @@ final class Voters implements Locks {
         ProcessId self = new ProcessId(name, System.currentTimeMillis());
         SystemScheduler scheduler = new SystemScheduler(time);
         HybridClock clock = new HybridClock();
-        PeerChannel channel = new PeerChannelBuilder(self, decorator.apply(Loopback.createTransport(port)), time, scheduler)
+        PeerChannel channel = new PeerChannelBuilder(
+                        self, decorator.apply(Loopback.createTransport(port)), time, scheduler)
                 .members(members)
                 .group(Long.toHexString(group.fingerprint()))
                 .secret(Loopback.SECRET)

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.recovery;
 
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Servers;
@@ -26,7 +26,7 @@ final class CrashBenchmark {
         this.page = page;
     }
 
-    void measureTakeover(int rounds, Goals goals) throws IOException, InterruptedException {
+    void measureTakeover(int rounds, GoalTable goals) throws IOException, InterruptedException {
         List<Double> withoutLock = new ArrayList<>();
         List<Double> withLock = new ArrayList<>();
         // Both applications are mostly idle, so they can be measured concurrently

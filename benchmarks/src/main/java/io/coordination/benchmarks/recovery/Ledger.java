@@ -41,7 +41,10 @@ final class Ledger {
     /** Fails unless there are exactly this many sales after the given id, each for a different order. */
     void verifySales(long afterId, long sales) {
         verify("sales", sales, queryLong("select count(*) from sale where order_id > ?", afterId));
-        verify("sold orders", sales, queryLong("select count(distinct order_id) from sale where order_id > ?", afterId));
+        verify(
+                "sold orders",
+                sales,
+                queryLong("select count(distinct order_id) from sale where order_id > ?", afterId));
     }
 
     /** Fails unless the accounts have been charged for exactly this many sales since the start. */

@@ -4,7 +4,7 @@ import com.github.kagkarlsson.scheduler.Scheduler;
 import dev.dbos.transact.DBOS;
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.EnumVariables;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.stores.Schedule;
@@ -33,7 +33,7 @@ public final class RecoverySuite {
     private final Set<Part> parts;
     private final Set<Implementation> implementations;
     private final ResultPage page = new ResultPage("Durable operations, and their recovery");
-    private final Goals goals = new Goals();
+    private final GoalTable goals = new GoalTable();
 
     public RecoverySuite(int rounds, Duration iteration, Map<String, String> environment) {
         this.schedule = new Schedule(rounds, iteration);
@@ -91,15 +91,19 @@ public final class RecoverySuite {
         }
         if (parts.contains(Part.MARIADB)) {
             throughput.measure(
-                    Store.MARIADB, SMALL_POOL_SIZE, List.of(1, THREADS), List.of(Workload.READ_UPDATE_INSERT), implementations);
+                    Store.MARIADB,
+                    SMALL_POOL_SIZE,
+                    List.of(1, THREADS),
+                    List.of(Workload.READ_UPDATE_INSERT),
+                    implementations);
         }
     }
 
     private void addDescription() {
         page.addList(
                 List.of(
-                        "The servers are those of [stores](stores.md): each response takes " + Servers.DEFAULT_DELAY.toMillis()
-                                + " ms, and the databases flush each commit.",
+                        "The servers are those of [stores](stores.md): each response takes "
+                                + Servers.DEFAULT_DELAY.toMillis() + " ms, and the databases flush each commit.",
                         "The rows of a table take turns in one Spring Boot application, with the same pool and tables. Each thread sells to its own account, and waits for each result. The run fails unless each call has made exactly one sale, and none was refunded.",
                         "**`durable`** is `@AtomicOperation(durable = true, rollback = ...)` on the `@Transactional` method. It has `store: jdbc`, `coordination.operations.concurrency: "
                                 + Shop.CONCURRENCY

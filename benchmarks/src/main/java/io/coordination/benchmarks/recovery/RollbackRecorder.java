@@ -36,9 +36,11 @@ final class RollbackRecorder {
         for (int seen = commitTimes.size(); seen < orders; seen = commitTimes.size()) {
             int before = seen;
             Await.until(
-                    () -> commitTimes.size() > before, "more than " + before + " of " + orders + " orders are refunded");
+                    () -> commitTimes.size() > before,
+                    "more than " + before + " of " + orders + " orders are refunded");
         }
-        Times times = new Times(summarize(beginTimes).getMin(), summarize(commitTimes).getMax(), calls.getAndSet(0));
+        Times times =
+                new Times(summarize(beginTimes).getMin(), summarize(commitTimes).getMax(), calls.getAndSet(0));
         beginTimes.clear();
         commitTimes.clear();
         return times;

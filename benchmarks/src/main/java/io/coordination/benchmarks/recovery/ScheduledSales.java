@@ -23,7 +23,8 @@ final class ScheduledSales implements Seller, DisposableBean {
     private final Map<Long, CompletableFuture<Receipt>> pendingReceipts = new ConcurrentHashMap<>();
     private final DbScheduler<Order> scheduler;
 
-    ScheduledSales(Ledger ledger, DataSource applicationDataSource, CompetitorPool pool, TransactionTemplate transaction) {
+    ScheduledSales(
+            Ledger ledger, DataSource applicationDataSource, CompetitorPool pool, TransactionTemplate transaction) {
         DataSource dataSource = new TransactionAwareDataSourceProxy(applicationDataSource) {
             @Override
             public Connection getConnection() throws SQLException {
@@ -34,8 +35,8 @@ final class ScheduledSales implements Seller, DisposableBean {
         };
         scheduler = new DbScheduler<>(dataSource, transaction, Shop.MAXIMUM_THREADS, Order.class, order -> {
             Receipt receipt = ledger.sell(order);
-            AfterCommit.register(
-                    () -> Objects.requireNonNull(pendingReceipts.remove(order.id())).complete(receipt));
+            AfterCommit.register(() ->
+                    Objects.requireNonNull(pendingReceipts.remove(order.id())).complete(receipt));
         });
     }
 

@@ -39,7 +39,7 @@ final class Shop implements AutoCloseable {
     private final Ledger ledger;
     private final CommitCounter commits;
     private final AtomicLong lastId = new AtomicLong();
-    private final Map<Implementation, Long> sales = new EnumMap<>(Implementation.class);
+    private final Map<Implementation, Long> salesByImplementation = new EnumMap<>(Implementation.class);
     private long expectedCharges;
 
     Shop(Servers servers, Store store, int poolSize, Set<Implementation> implementations) throws Exception {
@@ -88,7 +88,7 @@ final class Shop implements AutoCloseable {
         double commitsPerSale = (double) (commits.count() - commitsBefore) / trial.succeeded();
 
         Ledger.verify("failed calls of " + implementation.label, 0, trial.failed());
-        seller.verify(sales.merge(implementation, trial.succeeded(), Long::sum), lastOrders[0]);
+        seller.verify(salesByImplementation.merge(implementation, trial.succeeded(), Long::sum), lastOrders[0]);
         expectedCharges += workload == Workload.READ_UPDATE_INSERT ? trial.succeeded() : 0;
         ledger.verifySales(afterId, trial.succeeded());
         ledger.verifyCharges(expectedCharges);

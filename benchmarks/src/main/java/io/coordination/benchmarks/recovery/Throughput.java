@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.recovery;
 
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Schedule;
@@ -37,9 +37,9 @@ final class Throughput {
     private final Servers servers;
     private final Schedule schedule;
     private final ResultPage page;
-    private final Goals goals;
+    private final GoalTable goals;
 
-    Throughput(Servers servers, Schedule schedule, ResultPage page, Goals goals) {
+    Throughput(Servers servers, Schedule schedule, ResultPage page, GoalTable goals) {
         this.servers = servers;
         this.schedule = schedule;
         this.page = page;
@@ -47,7 +47,12 @@ final class Throughput {
     }
 
     /** Adds a table for each number of threads and each workload. */
-    void measure(Store store, int poolSize, List<Integer> threadCounts, List<Workload> workloads, Set<Implementation> selected)
+    void measure(
+            Store store,
+            int poolSize,
+            List<Integer> threadCounts,
+            List<Workload> workloads,
+            Set<Implementation> selected)
             throws Exception {
         Set<Implementation> implementations = EnumSet.copyOf(selected);
         // DBOS runs on PostgreSQL only
@@ -59,7 +64,12 @@ final class Throughput {
             for (int threads : threadCounts) {
                 for (Workload workload : workloads) {
                     String callers = threads == 1 ? "1 thread" : threads + " threads, pool of " + poolSize;
-                    addTable(store.label() + ", " + callers + ", " + workload.label, shop, implementations, workload, threads);
+                    addTable(
+                            store.label() + ", " + callers + ", " + workload.label,
+                            shop,
+                            implementations,
+                            workload,
+                            threads);
                 }
             }
         }
@@ -74,14 +84,16 @@ final class Throughput {
         Duration duration = schedule.iteration().multipliedBy(3);
         for (int trial = 0; trial < MAXIMUM_WARM_UP_TRIALS; trial++) {
             long before = compiler.getTotalCompilationTime();
-            Shop.Result unused = shop.run(implementation, workloads.get(trial % workloads.size()), Shop.MAXIMUM_THREADS, duration);
+            Shop.Result unused =
+                    shop.run(implementation, workloads.get(trial % workloads.size()), Shop.MAXIMUM_THREADS, duration);
             if (compiler.getTotalCompilationTime() - before < IDLE_COMPILER_FRACTION * duration.toMillis()) {
                 return;
             }
         }
     }
 
-    private void addTable(String title, Shop shop, Set<Implementation> implementations, Workload workload, int threads) throws Exception {
+    private void addTable(String title, Shop shop, Set<Implementation> implementations, Workload workload, int threads)
+            throws Exception {
         Duration duration = threads == 1
                 ? schedule.iteration()
                 : schedule.iteration().multipliedBy(3).dividedBy(2);
@@ -92,15 +104,16 @@ final class Throughput {
                 Shop.Result result = shop.run(implementation, workload, threads, duration);
                 System.out.println(title + ", round " + round + ", " + implementation.label + ": " + result.trial());
                 trials.computeIfAbsent(implementation, key -> new Trials()).add(result.trial());
-                commits.computeIfAbsent(implementation, key -> new ArrayList<>()).add(result.commitsPerSale());
+                commits.computeIfAbsent(implementation, key -> new ArrayList<>())
+                        .add(result.commitsPerSale());
             }
         }
         List<List<String>> rows = new ArrayList<>();
         trials.forEach((implementation, rounds) -> {
             List<String> row = new ArrayList<>(rounds.leadingCells(implementation.label));
             row.add(Trials.ratio(trials, implementation, Implementation.PLAIN).format());
-            row.add(Spread.formatNumber(
-                    Spread.of(Objects.requireNonNull(commits.get(implementation))).median()));
+            row.add(Spread.formatNumber(Spread.of(Objects.requireNonNull(commits.get(implementation)))
+                    .median()));
             rows.add(row);
         });
         page.addTable(title, COLUMNS, rows);
@@ -109,7 +122,8 @@ final class Throughput {
                 .forEach(implementation -> addGoals(title, implementation, trials, threads));
     }
 
-    private void addGoals(String title, Implementation implementation, Map<Implementation, Trials> trials, int threads) {
+    private void addGoals(
+            String title, Implementation implementation, Map<Implementation, Trials> trials, int threads) {
         String prefix = title + ", " + implementation.label.replace("**", "") + ": ratio to ";
         for (Implementation other : trials.keySet()) {
             if (other.isCompetitor()) {

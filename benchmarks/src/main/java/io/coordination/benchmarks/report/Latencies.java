@@ -29,7 +29,8 @@ public final class Latencies {
 
     /** Returns the given quantile of the combined latencies, in microseconds. */
     public static double quantileMicros(List<Latencies> recorders, double quantile) {
-        long[] sorted = recorders.stream().flatMapToLong(Latencies::stream).sorted().toArray();
+        long[] sorted =
+                recorders.stream().flatMapToLong(Latencies::stream).sorted().toArray();
         return sorted[(int) Math.min(sorted.length - 1L, Math.round(quantile * sorted.length))] / NANOS_PER_MICRO;
     }
 }

@@ -52,7 +52,8 @@ final class RoundRunner {
                 measured.nanos.add(nanos);
                 measured.bytes.add(bytes.getScore());
                 System.out.printf(
-                        "%s, round %d: %s %s ns%n", setting.label(), round + 1, subject.label(), Spread.formatNumber(nanos));
+                        "%s, round %d: %s %s ns%n",
+                        setting.label(), round + 1, subject.label(), Spread.formatNumber(nanos));
             }
         }
         return results;
@@ -67,8 +68,11 @@ final class RoundRunner {
             double currentScore = runFork(subject, setting).getPrimaryResult().getScore();
             System.setProperty(CLASS_PATH_PROPERTY, jars + File.pathSeparator + originalClassPath);
             try {
-                double baselineScore = runFork(subject, setting).getPrimaryResult().getScore();
-                System.out.printf("%s, round %d: %.0f ns versus %.0f ns%n", subject.label(), round + 1, currentScore, baselineScore);
+                double baselineScore =
+                        runFork(subject, setting).getPrimaryResult().getScore();
+                System.out.printf(
+                        "%s, round %d: %.0f ns versus %.0f ns%n",
+                        subject.label(), round + 1, currentScore, baselineScore);
                 ratios.add(currentScore / baselineScore);
             } finally {
                 System.setProperty(CLASS_PATH_PROPERTY, originalClassPath);

@@ -33,7 +33,9 @@ public record Spread(double min, double median, double max) {
 
     /** Formats the median, followed by the range in parentheses. */
     public String format() {
-        return min == max ? formatNumber(median) : formatNumber(median) + " (" + formatNumber(min) + " to " + formatNumber(max) + ")";
+        return min == max
+                ? formatNumber(median)
+                : formatNumber(median) + " (" + formatNumber(min) + " to " + formatNumber(max) + ")";
     }
 
     /** Formats a number with a precision that suits its magnitude. */

@@ -34,8 +34,10 @@ public final class StartupSuite {
         List<Double> wallTimeDifferences = new ArrayList<>();
         List<Double> cpuTimeDifferences = new ArrayList<>();
         for (int i = 0; i < pairs; i++) {
-            wallTimeDifferences.add(withStarter.get(i).millis() - withoutStarter.get(i).millis());
-            cpuTimeDifferences.add(withStarter.get(i).cpuMillis() - withoutStarter.get(i).cpuMillis());
+            wallTimeDifferences.add(
+                    withStarter.get(i).millis() - withoutStarter.get(i).millis());
+            cpuTimeDifferences.add(
+                    withStarter.get(i).cpuMillis() - withoutStarter.get(i).cpuMillis());
         }
         TreeSet<String> threads = new TreeSet<>();
         withStarter.forEach(result -> threads.addAll(result.threads()));
@@ -69,7 +71,8 @@ public final class StartupSuite {
     }
 
     private static StartupResult start(Class<?> application) throws IOException, InterruptedException {
-        return StartupResult.parse(JvmLauncher.run(classPath(application == LockedApplication.class), List.of(), application));
+        return StartupResult.parse(
+                JvmLauncher.run(classPath(application == LockedApplication.class), List.of(), application));
     }
 
     /**

@@ -25,7 +25,8 @@ public class StateBenchmark {
     private final ReentrantLock lock = new ReentrantLock(true);
     private final StateMachine<DoorStateMachines.State, Event> statelessMachine = DoorStateMachines.createStateless4j();
     private final StateManagers managers = StateManagers.create();
-    private final AtomicStateManager<DoorStateMachines.State, Event> manager = DoorStateMachines.createStateManager(managers);
+    private final AtomicStateManager<DoorStateMachines.State, Event> manager =
+            DoorStateMachines.createStateManager(managers);
     private final org.springframework.statemachine.StateMachine<DoorStateMachines.State, Event> springMachine;
 
     public StateBenchmark() {
@@ -65,7 +66,8 @@ public class StateBenchmark {
     }
 
     private @Nullable Object fireSpring(Event event) {
-        return springMachine.sendEvent(Mono.just(MessageBuilder.withPayload(event).build()))
+        return springMachine
+                .sendEvent(Mono.just(MessageBuilder.withPayload(event).build()))
                 .count()
                 .block();
     }

@@ -3,7 +3,7 @@ package io.coordination.benchmarks.state;
 import com.github.oxo42.stateless4j.StateMachine;
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.ComparisonResult;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Heap;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
@@ -64,8 +64,9 @@ public final class StateSuite {
     private void measure(ResultPage page) throws RunnerException {
         ComparisonResult result = comparison.addTo(
                 page, List.of(STATELESS, STATE_MANAGER, SPRING), new Setting("One thread", 1, Map.of()));
-        new Goals()
-                .addLowerBound("Throughput: ratio to stateless4j under a lock", 0.8, result.relativeThroughput(STATE_MANAGER))
+        new GoalTable()
+                .addLowerBound(
+                        "Throughput: ratio to stateless4j under a lock", 0.8, result.relativeThroughput(STATE_MANAGER))
                 .addUpperBound(
                         "The same ratio for Spring Statemachine: at most a twentieth of ours",
                         result.relativeThroughput(STATE_MANAGER).median() / 20,

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.lock.DistributedLockManager;
@@ -37,22 +37,27 @@ final class HandOverCost implements Measurement {
     }
 
     @Override
-    public void addTo(ResultPage page, Goals goals) throws Exception {
+    public void addTo(ResultPage page, GoalTable goals) throws Exception {
         List<Double> withFewInstances = measureScriptsPerHandOver(FEW_INSTANCES);
         List<Double> withManyInstances = measureScriptsPerHandOver(MANY_INSTANCES);
         page.addTable(
                 "Instances contending for one lock, Redis",
                 List.of("", "scripts for each hand-over"),
                 List.of(
-                        List.of(FEW_INSTANCES + " instances", Spread.of(withFewInstances).format()),
-                        List.of(MANY_INSTANCES + " instances", Spread.of(withManyInstances).format())));
+                        List.of(
+                                FEW_INSTANCES + " instances",
+                                Spread.of(withFewInstances).format()),
+                        List.of(
+                                MANY_INSTANCES + " instances",
+                                Spread.of(withManyInstances).format())));
         page.addParagraph("Each instance has one thread, which holds the lock for " + HOLD_TIME.toMillis()
                 + " ms and immediately requests it again. Each grant counts as a hand-over."
                 + " The scripts are counted by `INFO commandstats`.");
         goals.addUpperBound(
                 "Scripts for each hand-over: ratio of " + MANY_INSTANCES + " instances to " + FEW_INSTANCES,
                 2,
-                Spread.ofPairs(withManyInstances, withFewInstances, (manyScripts, fewScripts) -> manyScripts / fewScripts));
+                Spread.ofPairs(
+                        withManyInstances, withFewInstances, (manyScripts, fewScripts) -> manyScripts / fewScripts));
     }
 
     /**

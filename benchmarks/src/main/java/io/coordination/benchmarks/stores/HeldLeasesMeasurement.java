@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.lock.DistributedLockManager;
@@ -46,7 +46,7 @@ final class HeldLeasesMeasurement implements Measurement {
     private record Result(int granted, double secondsToAcquire, long lost) {}
 
     @Override
-    public void addTo(ResultPage page, Goals goals) throws Exception {
+    public void addTo(ResultPage page, GoalTable goals) throws Exception {
         List<List<String>> rows = new ArrayList<>();
         for (Store store : stores) {
             Result result = measure(store);
@@ -57,7 +57,8 @@ final class HeldLeasesMeasurement implements Measurement {
                     Spread.formatNumber(result.secondsToAcquire()),
                     formatCount(result.lost())));
             double missing = count - result.granted() + result.lost();
-            goals.addUpperBound("Held leases, " + store.label() + ": lost or not granted", 0, Spread.of(List.of(missing)));
+            goals.addUpperBound(
+                    "Held leases, " + store.label() + ": lost or not granted", 0, Spread.of(List.of(missing)));
         }
         page.addTable(
                 "One instance holds " + formatCount(count) + " leases",
@@ -66,13 +67,15 @@ final class HeldLeasesMeasurement implements Measurement {
         page.addParagraph("The instance requests " + formatCount(BATCH_SIZE)
                 + " leases at a time, and stops if one is refused. It then holds all of them for "
                 + Spread.formatNumber(holdTime.toMillis() / 1e3) + " s. Each lease lasts "
-                + Spread.formatNumber(options.lease().toMillis() / 1e3) + " s without a renewal. This is measured once.");
+                + Spread.formatNumber(options.lease().toMillis() / 1e3)
+                + " s without a renewal. This is measured once.");
     }
 
     private Result measure(Store store) throws Exception {
         try (Instances instances = new Instances()) {
-            DistributedLockManager locks =
-                    instances.start(servers.properties(store, Servers.DEFAULT_DELAY)).locks();
+            DistributedLockManager locks = instances
+                    .start(servers.properties(store, Servers.DEFAULT_DELAY))
+                    .locks();
             long start = System.nanoTime();
             List<Lease> leases = acquire(locks);
             double seconds = (System.nanoTime() - start) / 1e9;

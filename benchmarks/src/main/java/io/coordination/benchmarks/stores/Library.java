@@ -5,9 +5,23 @@ import java.util.function.Function;
 
 /** The lock implementations that are compared, with the stores and key patterns that each one supports. */
 enum Library {
-    BARE_INSERTS("bare insert and delete", BaselineLockers::insertLocker, Set.of(KeyPattern.NEW), Store.POSTGRESQL, Store.MARIADB),
-    BARE_UPDATES("two bare updates", BaselineLockers::updateLocker, Set.of(KeyPattern.REUSED), Store.POSTGRESQL, Store.MARIADB),
-    BARE_COMMANDS("bare `SET NX` and `DEL`", BaselineLockers::redisLocker, Set.of(KeyPattern.NEW, KeyPattern.REUSED), Store.REDIS),
+    BARE_INSERTS(
+            "bare insert and delete",
+            BaselineLockers::insertLocker,
+            Set.of(KeyPattern.NEW),
+            Store.POSTGRESQL,
+            Store.MARIADB),
+    BARE_UPDATES(
+            "two bare updates",
+            BaselineLockers::updateLocker,
+            Set.of(KeyPattern.REUSED),
+            Store.POSTGRESQL,
+            Store.MARIADB),
+    BARE_COMMANDS(
+            "bare `SET NX` and `DEL`",
+            BaselineLockers::redisLocker,
+            Set.of(KeyPattern.NEW, KeyPattern.REUSED),
+            Store.REDIS),
     LEASE("**lease**", Locker::forStarter, Set.of(KeyPattern.values()), Store.values()),
     SHEDLOCK("ShedLock", ThirdPartyLockers::shedLock, Set.of(KeyPattern.values()), Store.POSTGRESQL),
     JDBC_REGISTRY("`JdbcLockRegistry`", ThirdPartyLockers::jdbcRegistry, Set.of(KeyPattern.values()), Store.POSTGRESQL),

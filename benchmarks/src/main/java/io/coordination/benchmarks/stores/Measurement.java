@@ -1,11 +1,11 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 
 /** The implementation of one part of the suite. */
 interface Measurement {
 
     /** Runs the measurement and adds its tables and goals. */
-    void addTo(ResultPage page, Goals goals) throws Exception;
+    void addTo(ResultPage page, GoalTable goals) throws Exception;
 }

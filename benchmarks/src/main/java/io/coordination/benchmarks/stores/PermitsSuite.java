@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.stores;
 
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.lock.DistributedLockManager;
@@ -69,7 +69,7 @@ public final class PermitsSuite {
                 "The threads are spread over two instances, and all use one lock. A call takes a permit, sleeps for its work, and releases the permit.",
                 "Redisson " + Machine.version(Redisson.class)
                         + " has its own connections, and does not renew its permits."));
-        Goals goals = new Goals();
+        GoalTable goals = new GoalTable();
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
             for (Store store : Store.values()) {
@@ -93,10 +93,13 @@ public final class PermitsSuite {
     }
 
     private void addSubjects(Store store, List<Instance> instances) {
-        subjects.put(label(store), instances.stream().map(PermitsSuite::starterCallFactory).toList());
+        subjects.put(
+                label(store),
+                instances.stream().map(PermitsSuite::starterCallFactory).toList());
         if (store == Store.REDIS) {
             subjects.put(
-                    REDISSON, instances.stream().map(PermitsSuite::redissonCallFactory).toList());
+                    REDISSON,
+                    instances.stream().map(PermitsSuite::redissonCallFactory).toList());
         }
     }
 

@@ -64,7 +64,8 @@ public final class StoreGrowth {
             List<Locker> lockers = Stream.generate(() -> Locker.forStarter(instances.start(properties)))
                     .limit(count)
                     .toList();
-            return new Cost(measureMicrosPerLock(lockers, lockNameCount), (double) Heap.growthSince(before, instances) / count);
+            return new Cost(
+                    measureMicrosPerLock(lockers, lockNameCount), (double) Heap.growthSince(before, instances) / count);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.stores;
 
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class StoresSuite {
                 "The subjects are interleaved in each round. Each time covers one whole call, which"
                         + " acquires and releases the lock.",
                 "A failed call counts in the times, but not in the rate."));
-        Goals goals = new Goals();
+        GoalTable goals = new GoalTable();
         try (Servers servers = new Servers()) {
             for (Part part : selection.parts()) {
                 long start = System.nanoTime();

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
 import java.util.LinkedHashMap;
@@ -62,13 +62,14 @@ final class Throughput implements Measurement {
     }
 
     @Override
-    public void addTo(ResultPage page, Goals goals) throws Exception {
+    public void addTo(ResultPage page, GoalTable goals) throws Exception {
         page.addList(List.of(
                 "A new key was never used before. With reused keys, each thread cycles through "
                         + KeyPattern.REUSED_KEYS_PER_THREAD + " keys of its own.",
                 "Redisson " + Machine.version(Redisson.class)
                         + " has its own connections. The bare calls and the other libraries use those of the application.",
-                "ShedLock cannot wait, so a refused thread retries after " + ThirdPartyLockers.SHEDLOCK_RETRY_DELAY.toMillis()
+                "ShedLock cannot wait, so a refused thread retries after "
+                        + ThirdPartyLockers.SHEDLOCK_RETRY_DELAY.toMillis()
                         + " ms. `RedisLockRegistry` uses `PUB_SUB_LOCK`."));
         try (Instances instances = new Instances()) {
             for (Store store : stores) {
@@ -124,7 +125,7 @@ final class Throughput implements Measurement {
         return loads;
     }
 
-    private static void addGoal(Goals goals, Setting setting, Store store, Map<Subject, Trials> results) {
+    private static void addGoal(GoalTable goals, Setting setting, Store store, Map<Subject, Trials> results) {
         double goal;
         if (setting.threads == 1) {
             goal = 0.9;

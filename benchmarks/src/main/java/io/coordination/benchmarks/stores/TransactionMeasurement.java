@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ final class TransactionMeasurement implements Measurement {
     }
 
     @Override
-    public void addTo(ResultPage page, Goals goals) throws Exception {
+    public void addTo(ResultPage page, GoalTable goals) throws Exception {
         try (Instances instances = new Instances()) {
             Accounts accounts = instances
                     .start(servers.properties(Store.MARIADB, DELAY), Accounts.class)

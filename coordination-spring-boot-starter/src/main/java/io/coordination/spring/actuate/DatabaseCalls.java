@@ -47,8 +47,8 @@ final class DatabaseCalls {
     private <T> T withTimeout(Supplier<T> call, Function<String, T> fallback, String timeoutMessage) {
         try {
             return CompletableFuture.supplyAsync(call, executor)
-                    .exceptionally(
-                            wrapped -> fallback.apply(reportFailure(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
+                    .exceptionally(wrapped ->
+                            fallback.apply(reportFailure(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
                     .completeOnTimeout(fallback.apply(timeoutMessage), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } catch (RejectedExecutionException rejected) {

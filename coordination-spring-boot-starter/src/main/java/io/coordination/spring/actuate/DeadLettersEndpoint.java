@@ -91,8 +91,9 @@ public final class DeadLettersEndpoint {
             String reason = "The request must have either the parameter id or all=true.";
             throw new InvalidEndpointRequestException(reason, reason);
         }
-        Result result =
-                durableActions == null ? new Result(0, NOT_DURABLE) : durableActions.discard(subscriber, id, Operator.of(security));
+        Result result = durableActions == null
+                ? new Result(0, NOT_DURABLE)
+                : durableActions.discard(subscriber, id, Operator.of(security));
         return new Discarded(result.count(), result.outcome());
     }
 

@@ -170,8 +170,8 @@ public record Diagnosis(
                         mismatch -> new Finding(
                                 "permits " + mismatch.name(),
                                 Status.UP,
-                                mismatch.name() + " has " + mismatch.localPermits() + " permits on " + node.id() + ", but " + mismatch.remotePermits()
-                                        + " on " + mismatch.node() + ".",
+                                mismatch.name() + " has " + mismatch.localPermits() + " permits on " + node.id()
+                                        + ", but " + mismatch.remotePermits() + " on " + mismatch.node() + ".",
                                 "The larger number applies. Give all instances the same number, unless an update is in progress."));
     }
 
@@ -191,10 +191,11 @@ public record Diagnosis(
         return Stream.ofNullable(messages)
                 .flatMap(view -> view.subscribers().stream())
                 .filter(subscriber -> subscriber.attempt() > 1)
-                .map(subscriber -> new Finding("retry " + node.id() + subscriber.name(),
+                .map(subscriber -> new Finding(
+                        "retry " + node.id() + subscriber.name(),
                         Status.UP,
-                        subscriber.name() + " on " + node.id() + " is retrying a message of " + subscriber.topic() + " (attempt "
-                                + subscriber.attempt() + ", " + subscriber.waiting() + " more waiting).",
+                        subscriber.name() + " on " + node.id() + " is retrying a message of " + subscriber.topic()
+                                + " (attempt " + subscriber.attempt() + ", " + subscriber.waiting() + " more waiting).",
                         "The log of " + node.id()
                                 + " has the exception. If the last attempt fails, the message becomes a dead letter."));
     }

@@ -174,7 +174,8 @@ public final class DurableActions {
                 batch = listeners.deadLetters(listener, MAX_LETTERS);
                 for (StoredDeadLetter letter : batch) {
                     // A retired listener has no count, but it cannot receive new dead letters either
-                    Long remaining = remainingByTopic.computeIfPresent(letter.topic(), (topic, remainingCount) -> remainingCount - 1);
+                    Long remaining = remainingByTopic.computeIfPresent(
+                            letter.topic(), (topic, remainingCount) -> remainingCount - 1);
                     if (remaining == null || remaining >= 0) {
                         change(letter);
                     }

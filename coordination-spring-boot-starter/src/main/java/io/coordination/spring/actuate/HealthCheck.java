@@ -74,7 +74,9 @@ final class HealthCheck {
         return byRemedy.entrySet().stream()
                 .map(group -> group.getValue().stream()
                         .limit(MAX_FINDINGS_PER_REMEDY)
-                        .map(finding -> finding.cause() == null ? finding.sentence() : finding.sentence() + " (" + finding.cause() + ")")
+                        .map(finding -> finding.cause() == null
+                                ? finding.sentence()
+                                : finding.sentence() + " (" + finding.cause() + ")")
                         .collect(Collectors.joining(" ", "", " " + group.getKey())))
                 .toList();
     }

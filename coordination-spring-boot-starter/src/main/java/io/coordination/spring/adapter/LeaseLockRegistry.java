@@ -146,7 +146,9 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     }
 
     private static Duration clamp(Duration duration) {
-        return duration.isNegative() ? Duration.ZERO : duration.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : duration;
+        return duration.isNegative()
+                ? Duration.ZERO
+                : duration.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : duration;
     }
 
     /**

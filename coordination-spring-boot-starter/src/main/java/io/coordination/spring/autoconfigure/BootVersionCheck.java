@@ -37,9 +37,10 @@ final class BootVersionCheck implements ApplicationContextInitializer<Configurab
         int major = Integer.parseInt(matcher.group(1));
         int minor = Integer.parseInt(matcher.group(2));
         if (major != 4 && (major != 3 || minor < MIN_BOOT_3_MINOR)) {
-            throw new UnsupportedBootException("coordination-spring-boot-starter needs Spring Boot " + SUPPORTED_VERSIONS
-                    + ", but this application runs on " + version + ", so update "
-                    + (major > 4 ? "the starter." : "Spring Boot."));
+            throw new UnsupportedBootException(
+                    "coordination-spring-boot-starter needs Spring Boot " + SUPPORTED_VERSIONS
+                            + ", but this application runs on " + version + ", so update "
+                            + (major > 4 ? "the starter." : "Spring Boot."));
         }
         if (major == 4 && minor > MAX_TESTED_BOOT_4_MINOR) {
             log.info(

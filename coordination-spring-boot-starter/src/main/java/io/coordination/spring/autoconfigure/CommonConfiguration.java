@@ -54,7 +54,8 @@ final class CommonConfiguration {
 
     /** Returns an executor for application callbacks. */
     static Executor createCallbackExecutor(Environment environment) {
-        Executor virtualExecutor = createVirtualThreadExecutor("coordination-", environment).orElse(null);
+        Executor virtualExecutor =
+                createVirtualThreadExecutor("coordination-", environment).orElse(null);
         if (virtualExecutor == null) {
             return Callbacks.defaultExecutor();
         }

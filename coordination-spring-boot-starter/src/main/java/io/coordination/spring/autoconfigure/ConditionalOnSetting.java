@@ -47,7 +47,9 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
                 return new ConditionOutcome(setting.matchIfMissing(), setting.name() + " is not set");
             }
             return new ConditionOutcome(
-                    setting.havingValue().isEmpty() ? !FALSE_VALUES.contains(value) : value.equals(setting.havingValue()),
+                    setting.havingValue().isEmpty()
+                            ? !FALSE_VALUES.contains(value)
+                            : value.equals(setting.havingValue()),
                     setting.name() + " is " + value);
         }
 

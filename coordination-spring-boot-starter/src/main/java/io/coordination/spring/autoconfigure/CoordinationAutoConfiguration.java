@@ -46,7 +46,8 @@ public final class CoordinationAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(CoordinationAutoConfiguration.class);
 
     @Bean
-    static StrictBindHandlerAdvisor coordinationStrictBinding(ConfigurableEnvironment environment, ListableBeanFactory beans) {
+    static StrictBindHandlerAdvisor coordinationStrictBinding(
+            ConfigurableEnvironment environment, ListableBeanFactory beans) {
         return new StrictBindHandlerAdvisor(environment, beans);
     }
 
@@ -95,7 +96,7 @@ public final class CoordinationAutoConfiguration {
     @ConditionalOnMissingBean
     DistributedLockManager coordinationLockManager(
             CoordinationProperties properties,
-            ConfiguredLocks configured,
+            ConfiguredLocks configuredLocks,
             CoordinationNode node,
             LocalInstance localInstance,
             ObjectProvider<LeaseStore> stores,
@@ -118,7 +119,7 @@ public final class CoordinationAutoConfiguration {
                 .executor(CommonConfiguration.createCallbackExecutor(environment))
                 .decorator(task -> decorator.obtain().decorate(task))
                 .defaultOptions(properties.locks().options())
-                .namedOptions(configured.namedOptions(), configured.variables()::entryFor)
+                .namedOptions(configuredLocks.namedOptions(), configuredLocks.variables()::entryFor)
                 .maximumWaiting(properties.locks().maximumWaiting())
                 .maximumResources(properties.locks().maximumResources());
         LeaseStore store = findUniqueStore(stores);

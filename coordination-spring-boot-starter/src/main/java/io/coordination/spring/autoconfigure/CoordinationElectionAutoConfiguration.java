@@ -69,7 +69,8 @@ public final class CoordinationElectionAutoConfiguration {
                 .onFirstStart(() -> {
                     coordinator
                             .groups()
-                            .forEach(group -> events.createLeadershipEvents(group).registerListeners(coordinator));
+                            .forEach(group ->
+                                    events.createLeadershipEvents(group).registerListeners(coordinator));
                     listeners.orderedStream().forEach(coordinator::watch);
                 })
                 .onEveryStart(coordinator::start)

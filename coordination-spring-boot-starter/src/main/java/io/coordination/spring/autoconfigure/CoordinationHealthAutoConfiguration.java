@@ -77,8 +77,10 @@ public final class CoordinationHealthAutoConfiguration {
             @Override
             public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
                 Environment environment = context.getEnvironment();
-                boolean enabledByDefault = environment.getProperty("management.health.defaults.enabled", boolean.class, true);
-                return environment.getProperty("management.health.coordination.enabled", boolean.class, enabledByDefault);
+                boolean enabledByDefault =
+                        environment.getProperty("management.health.defaults.enabled", boolean.class, true);
+                return environment.getProperty(
+                        "management.health.coordination.enabled", boolean.class, enabledByDefault);
             }
         }
     }

@@ -54,7 +54,7 @@ public final class CoordinationMessagesAutoConfiguration {
             ObjectProvider<Channel> channel,
             ObjectProvider<MessageObserver> observers,
             ObjectProvider<DeadLetters> deadLetters,
-            KeptDeadLetters kept,
+            KeptDeadLetters keptDeadLetters,
             MessageSubscribers subscribers,
             ObjectProvider<Transactions> transactions,
             ObjectProvider<Outbox> outbox,
@@ -65,7 +65,7 @@ public final class CoordinationMessagesAutoConfiguration {
                 .settings(properties.messages().settings())
                 .timeSource(localInstance.time())
                 .scheduler(localInstance.scheduler())
-                .keepDeadLetters(kept)
+                .keepDeadLetters(keptDeadLetters)
                 .deadLetters(lazyDeadLetters(deadLetters));
         CommonConfiguration.createVirtualThreadExecutor("coordination-messages-", environment)
                 .ifPresent(builder::workers);
@@ -91,7 +91,7 @@ public final class CoordinationMessagesAutoConfiguration {
             subscribers.observeJoin(builder);
         });
         observers.orderedStream().forEach(builder::observer);
-        return durable == null ? builder.build() : durable.around(builder.build(), kept);
+        return durable == null ? builder.build() : durable.around(builder.build(), keptDeadLetters);
     }
 
     /** Looks up the bean lazily, because a dead letter handler may depend on the synchronizer. */

@@ -84,8 +84,9 @@ public final class CoordinationOperationsAutoConfiguration {
     }
 
     private static void warnIfPhaseTimeoutTooShort(Duration timeout, Environment environment) {
-        Duration phaseTimeout =
-                Binder.get(environment).bind(PHASE_TIMEOUT_PROPERTY, Duration.class).orElse(DEFAULT_PHASE_TIMEOUT);
+        Duration phaseTimeout = Binder.get(environment)
+                .bind(PHASE_TIMEOUT_PROPERTY, Duration.class)
+                .orElse(DEFAULT_PHASE_TIMEOUT);
         if (timeout.compareTo(phaseTimeout) > 0) {
             log.warn(
                     "Operations may keep running for {} during shutdown, but Spring waits only {} and"

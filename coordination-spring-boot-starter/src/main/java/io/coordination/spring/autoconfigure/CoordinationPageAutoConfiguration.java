@@ -61,8 +61,9 @@ public final class CoordinationPageAutoConfiguration {
 
     @Bean
     @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
-    ActivitySampler coordinationActivitySampler(ActivityCounters counters, BeanFactory beans, LocalInstance own) {
-        return new ActivitySampler(counters, beans, own.time(), own.scheduler());
+    ActivitySampler coordinationActivitySampler(
+            ActivityCounters counters, BeanFactory beans, LocalInstance localInstance) {
+        return new ActivitySampler(counters, beans, localInstance.time(), localInstance.scheduler());
     }
 
     @Bean
@@ -70,11 +71,12 @@ public final class CoordinationPageAutoConfiguration {
     @Lazy(false)
     CoordinationPageEndpoint coordinationPageEndpoint(
             CoordinationProperties properties,
-            LocalInstance own,
+            LocalInstance localInstance,
             ApplicationContext context,
             ObjectProvider<Channel> channel,
             Timeline timeline) {
-        return new CoordinationPageEndpoint(own.nodeId(), properties.page(), context, channel.getIfUnique(), timeline);
+        return new CoordinationPageEndpoint(
+                localInstance.nodeId(), properties.page(), context, channel.getIfUnique(), timeline);
     }
 
     @Bean

@@ -64,8 +64,8 @@ public final class CoordinationPeersAutoConfiguration {
         peers.members().forEach((node, address) -> members.put(node, URI.create(address.trim())));
         URI ownAddress = members.get(instance.nodeId());
         AtomicReference<PeerChannel> channelReference = new AtomicReference<>();
-        Transport transport = transports.getIfAvailable(
-                () -> Links.createTransport(peers, ownAddress == null ? 0 : ownAddress.getPort(), bundles, channelReference));
+        Transport transport = transports.getIfAvailable(() ->
+                Links.createTransport(peers, ownAddress == null ? 0 : ownAddress.getPort(), bundles, channelReference));
         PeerChannelBuilder builder = new PeerChannelBuilder(
                         instance.id(), transport, instance.time(), instance.scheduler())
                 .members(members)
@@ -147,7 +147,8 @@ public final class CoordinationPeersAutoConfiguration {
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            if (ConditionalOnSetting.OnSettingCondition.isFalse("coordination.peers.enabled", context.getEnvironment())) {
+            if (ConditionalOnSetting.OnSettingCondition.isFalse(
+                    "coordination.peers.enabled", context.getEnvironment())) {
                 return ConditionOutcome.noMatch("coordination.peers.enabled is false");
             }
             boolean hasMembers = !EnvironmentVariables.of(context.getEnvironment())

@@ -33,7 +33,8 @@ public final class CoordinationStateAutoConfiguration {
         StateManagers.Builder builder =
                 StateManagers.builder().timeSource(instance.time()).scheduler(instance.scheduler());
         transactions.ifUnique(builder::transactions);
-        CommonConfiguration.createVirtualThreadExecutor("coordination-state-", environment).ifPresent(builder::workers);
+        CommonConfiguration.createVirtualThreadExecutor("coordination-state-", environment)
+                .ifPresent(builder::workers);
         observers.orderedStream().forEach(builder::observer);
         return builder.build();
     }

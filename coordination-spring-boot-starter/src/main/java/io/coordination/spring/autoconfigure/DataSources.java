@@ -143,7 +143,8 @@ final class DataSources {
     DataSource forStates() {
         DataSource lockDataSource = lockDataSource();
         DataSource applicationDataSource = applicationDataSource();
-        if (applicationDataSource == null || mayHaveStateTable(lockDataSource) && !mayHaveStatesOnlyIn(applicationDataSource, lockDataSource)) {
+        if (applicationDataSource == null
+                || mayHaveStateTable(lockDataSource) && !mayHaveStatesOnlyIn(applicationDataSource, lockDataSource)) {
             return lockDataSource;
         }
         tryCreateTable(Table.STATE, applicationDataSource);
@@ -178,7 +179,8 @@ final class DataSources {
 
     /** Returns the application's data source if it differs from the lock data source, otherwise null. */
     private @Nullable DataSource applicationDataSource() {
-        DataSource applicationDataSource = beans.getBeanProvider(DataSource.class).getIfUnique();
+        DataSource applicationDataSource =
+                beans.getBeanProvider(DataSource.class).getIfUnique();
         return applicationDataSource == lockDataSource() ? null : applicationDataSource;
     }
 
@@ -213,7 +215,8 @@ final class DataSources {
      * respond.
      */
     boolean createJournalTables(String name) {
-        TableInitializer tableInitializer = new TableInitializer(Table.OPERATION, name, jdbc, forApplication(), () -> {});
+        TableInitializer tableInitializer =
+                new TableInitializer(Table.OPERATION, name, jdbc, forApplication(), () -> {});
         runInitializer(tableInitializer, name);
         return tableInitializer.isDeferred();
     }
@@ -249,8 +252,10 @@ final class DataSources {
     private boolean mayHaveStatesOnlyIn(DataSource applicationDataSource, DataSource lockDataSource) {
         boolean isLockDatabaseEmpty = false;
         try {
-            isLockDatabaseEmpty = StateTableStatus.detect(lockDataSource, jdbc.stateTable()) == StateTableStatus.EMPTY_TABLE;
-            return isLockDatabaseEmpty && StateTableStatus.detect(applicationDataSource, jdbc.stateTable()) == StateTableStatus.PRESENT;
+            isLockDatabaseEmpty =
+                    StateTableStatus.detect(lockDataSource, jdbc.stateTable()) == StateTableStatus.EMPTY_TABLE;
+            return isLockDatabaseEmpty
+                    && StateTableStatus.detect(applicationDataSource, jdbc.stateTable()) == StateTableStatus.PRESENT;
         } catch (DataAccessException unavailable) {
             log.debug("Could not determine whether a database contains shared states", unavailable);
             return isLockDatabaseEmpty;

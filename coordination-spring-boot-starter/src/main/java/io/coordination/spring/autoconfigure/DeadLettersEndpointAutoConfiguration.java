@@ -24,13 +24,13 @@ public final class DeadLettersEndpointAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     DeadLettersEndpoint coordinationDeadLettersEndpoint(
-            KeptDeadLetters letters,
+            KeptDeadLetters deadLetters,
             ApplicationEventPublisher events,
             ObjectProvider<DurableListeners> durable,
             CoordinationProperties properties) {
         DurableListeners listeners = durable.getIfUnique();
         return new DeadLettersEndpoint(
-                letters,
+                deadLetters,
                 events,
                 listeners == null
                         ? null

@@ -36,7 +36,8 @@ public record DurableOperationProperties(
             JournalTable.DEFAULT_NAME);
 
     JournalSettings settings() {
-        return new JournalSettings(lease, retention, maximumSizeInBytes(), recoveryConcurrency, retryBackoff, maximumRetryBackoff);
+        return new JournalSettings(
+                lease, retention, maximumSizeInBytes(), recoveryConcurrency, retryBackoff, maximumRetryBackoff);
     }
 
     int maximumSizeInBytes() {

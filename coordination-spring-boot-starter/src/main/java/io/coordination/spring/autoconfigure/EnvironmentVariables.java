@@ -152,7 +152,8 @@ final class EnvironmentVariables {
         ConfigurationProperty variable = parsed.variable();
         ConfigurationPropertyName entryName = entryName(section, parsed);
         if (entryName != null) {
-            ConfigurationPropertyName name = parsed.property() == null ? entryName : entryName.append(parsed.property());
+            ConfigurationPropertyName name =
+                    parsed.property() == null ? entryName : entryName.append(parsed.property());
             add(new ConfigurationProperty(name, variable.getValue(), variable.getOrigin()), added);
         }
     }

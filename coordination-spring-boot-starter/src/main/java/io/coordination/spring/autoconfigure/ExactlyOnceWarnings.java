@@ -46,7 +46,8 @@ record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> membe
         if (!members.isEmpty()) {
             return "The other instances, such as " + members.get(0).node() + ", handle the same messages again.";
         }
-        boolean mayHaveOtherInstances = properties.effectiveStore() != Store.LOCAL || (isDurable && !isEmbedded.getAsBoolean());
+        boolean mayHaveOtherInstances =
+                properties.effectiveStore() != Store.LOCAL || (isDurable && !isEmbedded.getAsBoolean());
         return properties.nodeId() == null && mayHaveOtherInstances
                 ? "The node id is the host name, so an additional instance, or a replacement with a"
                         + " different host name, handles messages again."

@@ -46,7 +46,12 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
-        afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4, BootAutoConfigurationNames.R2DBC_3, BootAutoConfigurationNames.R2DBC_4})
+        afterName = {
+            BootAutoConfigurationNames.DATA_SOURCE_3,
+            BootAutoConfigurationNames.DATA_SOURCE_4,
+            BootAutoConfigurationNames.R2DBC_3,
+            BootAutoConfigurationNames.R2DBC_4
+        })
 @ConditionalOnSetting(name = "coordination.store", havingValue = "jdbc")
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DependsOnDatabaseInitialization.class})
 @Conditional(JdbcLocksAutoConfiguration.OnDatabaseCondition.class)

@@ -87,7 +87,8 @@ public final class JdbcOutboxAutoConfiguration {
             Environment environment = context.getEnvironment();
             EnvironmentVariables variables = EnvironmentVariables.of(environment);
             Binder binder = new Binder(variables.sources(), new PropertySourcesPlaceholdersResolver(environment));
-            // Read only this property: StrictBindHandlerAdvisor accepts more formats for the other properties, and reports invalid
+            // Read only this property: StrictBindHandlerAdvisor accepts more formats for the other properties, and
+            // reports invalid
             // values
             boolean hasDurableTopic = variables.entries(NamedSection.TOPICS).stream()
                     .anyMatch(topic -> binder.bind(topic.append("publish"), Bindable.of(String.class))
@@ -95,7 +96,8 @@ public final class JdbcOutboxAutoConfiguration {
                             .orElseGet(() -> false));
             return new ConditionOutcome(
                     hasDurableTopic,
-                    "coordination.messages.topics has " + (hasDurableTopic ? "a" : "no") + " topic with publish: durable");
+                    "coordination.messages.topics has " + (hasDurableTopic ? "a" : "no")
+                            + " topic with publish: durable");
         }
     }
 }

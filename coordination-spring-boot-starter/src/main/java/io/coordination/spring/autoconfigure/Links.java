@@ -43,7 +43,8 @@ final class Links {
         String name = peers.ssl().bundle();
         SslBundle sslBundle = StringUtils.hasText(name) ? bundles.getObject().getBundle(name) : null;
         StompTransport transport = new StompTransport(
-                new StompTransport.Settings(Objects.requireNonNullElse(peers.port(), defaultPort), address(peers), sslBundle),
+                new StompTransport.Settings(
+                        Objects.requireNonNullElse(peers.port(), defaultPort), address(peers), sslBundle),
                 (cause, reason, remote) -> Objects.requireNonNull(channel.get()).refused(cause, reason, remote));
         if (StringUtils.hasText(name)) {
             bundles.getObject().addBundleUpdateHandler(name, transport::renew);

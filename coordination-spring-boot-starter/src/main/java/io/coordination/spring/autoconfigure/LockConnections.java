@@ -13,8 +13,10 @@ import javax.sql.DataSource;
 record LockConnections(DedicatedConnections dedicated, DataSource statements) implements AutoCloseable {
 
     static LockConnections of(DataSources dataSources) {
-        DedicatedConnections dedicated = new DedicatedConnections(dataSources.lockDataSource(), dataSources.lockTable());
-        return new LockConnections(dedicated, dataSources.isDedicatedToLocks() ? dataSources.lockDataSource() : dedicated);
+        DedicatedConnections dedicated =
+                new DedicatedConnections(dataSources.lockDataSource(), dataSources.lockTable());
+        return new LockConnections(
+                dedicated, dataSources.isDedicatedToLocks() ? dataSources.lockDataSource() : dedicated);
     }
 
     @Override

@@ -35,7 +35,9 @@ final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBean
     @Override
     protected @Nullable FailureAnalysis analyze(Throwable failure, NoSuchBeanDefinitionException cause) {
         Class<?> type = cause.getBeanType();
-        if (type == null || !JDBC_BEAN_TYPES.contains(type.getName()) || cause instanceof NoUniqueBeanDefinitionException) {
+        if (type == null
+                || !JDBC_BEAN_TYPES.contains(type.getName())
+                || cause instanceof NoUniqueBeanDefinitionException) {
             return null;
         }
         return new FailureAnalysis(

@@ -35,7 +35,9 @@ final class PeerRules {
             if (properties.effectiveStore() == Store.PEERS) {
                 rules.reject(
                         "peers.members",
-                        "With coordination.store=peers the instances vote on locks, but no voter is" + " listed. List all voters, including this one, for example" + " coordination.peers.members.box-a=ws://a:8090.");
+                        "With coordination.store=peers the instances vote on locks, but no voter is"
+                                + " listed. List all voters, including this one, for example"
+                                + " coordination.peers.members.box-a=ws://a:8090.");
             }
             if (properties.isDiscoveryEnabled()) {
                 checkPort();

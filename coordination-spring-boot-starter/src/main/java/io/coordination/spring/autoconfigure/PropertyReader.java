@@ -47,8 +47,9 @@ final class PropertyReader extends AbstractBindHandler {
     private static final ConfigurationPropertyName PEERS = PropertyNames.ROOT.append("peers");
     private static final ConfigurationPropertyName APPLICATION = PropertyNames.ROOT.append("jdbc.application");
 
-    private static final String UNRESOLVED_PLACEHOLDER_MESSAGE = "The value refers to a variable or property that is not set on this instance."
-            + " Set it, or provide a default: ${name:default}.";
+    private static final String UNRESOLVED_PLACEHOLDER_MESSAGE =
+            "The value refers to a variable or property that is not set on this instance."
+                    + " Set it, or provide a default: ${name:default}.";
 
     private final Map<ConfigurationPropertyName, String> problems;
     private final PlaceholdersResolver placeholders;
@@ -181,7 +182,8 @@ final class PropertyReader extends AbstractBindHandler {
                     .ifPresent(overridden -> addProblem(
                             name,
                             find(name, context),
-                            "The value is empty and overrides \"" + textOf(overridden) + "\" from " + overridden.getOrigin()
+                            "The value is empty and overrides \"" + textOf(overridden) + "\" from "
+                                    + overridden.getOrigin()
                                     + ". Remove the empty value, or specify a store. "
                                     + PropertyValues.describeAllowedValues(Store.class)));
         }

@@ -115,7 +115,9 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         String prefix = "operations.durable.";
         validate(prefix + "lease", () -> new JournalSettings(durable.lease(), sample, 1, 1, sample, sample));
         validate(prefix + "retention", () -> new JournalSettings(sample, durable.retention(), 1, 1, sample, sample));
-        validate(prefix + "maximum-size", () -> new JournalSettings(sample, sample, durable.maximumSizeInBytes(), 1, sample, sample));
+        validate(
+                prefix + "maximum-size",
+                () -> new JournalSettings(sample, sample, durable.maximumSizeInBytes(), 1, sample, sample));
         validate(
                 prefix + "recovery-concurrency",
                 () -> new JournalSettings(sample, sample, 1, durable.recoveryConcurrency(), sample, sample));

@@ -39,7 +39,8 @@ final class PropertyValues {
         throw new IllegalArgumentException(buildAdvice(name, text, type, bindFailure));
     }
 
-    private static String buildAdvice(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
+    private static String buildAdvice(
+            ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
         if (type == Boolean.class) {
             return "The value must be true or false, but was \"" + text + "\".";
         } else if (type == Store.class) {

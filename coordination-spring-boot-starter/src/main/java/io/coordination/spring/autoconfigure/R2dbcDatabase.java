@@ -71,7 +71,11 @@ final class R2dbcDatabase {
         }
         rejectPoolSettings(binder);
         return Optional.of(new JdbcAddress(
-                url, Map.of(), readString(binder, "username"), readString(binder, "password"), readString(binder, "driver-class-name")));
+                url,
+                Map.of(),
+                readString(binder, "username"),
+                readString(binder, "password"),
+                readString(binder, "driver-class-name")));
     }
 
     private static @Nullable String readString(Binder binder, String name) {

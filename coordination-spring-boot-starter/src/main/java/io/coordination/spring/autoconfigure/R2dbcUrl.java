@@ -93,7 +93,8 @@ final class R2dbcUrl {
             default -> throw createTranslationError("the R2DBC driver \"" + driver + "\" is unknown");
         };
         if (!remaining.isEmpty()) {
-            throw createTranslationError("these R2DBC options cannot be translated: " + String.join(", ", remaining.keySet()));
+            throw createTranslationError(
+                    "these R2DBC options cannot be translated: " + String.join(", ", remaining.keySet()));
         }
         return new JdbcAddress(url, properties, user, password, null);
     }
@@ -116,7 +117,8 @@ final class R2dbcUrl {
         if (settings != null) {
             properties.put("options", convertServerSettings(settings));
         }
-        return "jdbc:postgresql://" + takeHostAndPort() + "/" + URLEncoder.encode(takeDatabase(), StandardCharsets.UTF_8);
+        return "jdbc:postgresql://" + takeHostAndPort() + "/"
+                + URLEncoder.encode(takeDatabase(), StandardCharsets.UTF_8);
     }
 
     /** Converts the R2DBC format, a map or "a=1;b=2", to the server format "-c a=1 -c b=2". */

@@ -38,7 +38,9 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
                     && redis.hasStates()) {
                 store = redis;
                 log.warn(
-                        "Shared states stay in Redis because the table {} is empty." + " Drop that table: instances of releases 0.1 and 0.2 would use it, and so" + " would this instance if the table had a row or Redis had no state.",
+                        "Shared states stay in Redis because the table {} is empty."
+                                + " Drop that table: instances of releases 0.1 and 0.2 would use it, and so"
+                                + " would this instance if the table had a row or Redis had no state.",
                         dataSources.jdbc.stateTable());
             } else {
                 store = dataSources.stateStore(database);

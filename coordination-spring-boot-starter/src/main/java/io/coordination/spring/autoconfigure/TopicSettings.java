@@ -68,7 +68,8 @@ final class TopicSettings {
     void validate(Set<String> subscribedTopics) {
         List<String> problems = new ArrayList<>(variableNames.findAmbiguities(subscribedTopics));
         for (Variable variable : variableNames.byLetters().values()) {
-            if (durableTopics.contains(variable.entry()) && !isExact(variable, variable.findMatches(subscribedTopics))) {
+            if (durableTopics.contains(variable.entry())
+                    && !isExact(variable, variable.findMatches(subscribedTopics))) {
                 problems.add("The environment variable " + variable.name() + " is read as a setting of the topic \""
                         + variable.entry() + "\", which has no listener on this instance." + EXACT_NAME_ADVICE);
             }
@@ -76,7 +77,8 @@ final class TopicSettings {
         if (!problems.isEmpty()) {
             throw new IllegalStateException(String.join(System.lineSeparator(), problems));
         }
-        Set<String> usedEntries = subscribedTopics.stream().map(variableNames::entryFor).collect(Collectors.toSet());
+        Set<String> usedEntries =
+                subscribedTopics.stream().map(variableNames::entryFor).collect(Collectors.toSet());
         topics.keySet().stream()
                 .filter(topic -> !usedEntries.contains(topic))
                 .forEach(topic -> log.debug(

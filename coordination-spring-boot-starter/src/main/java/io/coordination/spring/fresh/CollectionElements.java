@@ -121,7 +121,7 @@ final class CollectionElements {
                         session.getPersistenceContextInternal().getEntity(session.generateEntityKey(id, type)) == null)
                 .toList();
         if (!ids.isEmpty()) {
-            HibernateVersions.load(session, type.getMappedClass(), ids);
+            HibernateCompatibility.load(session, type.getMappedClass(), ids);
         }
     }
 }

@@ -105,7 +105,7 @@ final class EntityAttributes {
      */
     @SuppressWarnings("unchecked")
     private static <T> Object toStoredValue(BasicType<T> type, Object value) {
-        return type.getValueConverter() == null && HibernateVersions.isJson(type.getJdbcType())
+        return type.getValueConverter() == null && HibernateCompatibility.isJson(type.getJdbcType())
                 ? type.getJavaTypeDescriptor().toString((T) value)
                 : type.convertToRelationalValue(value);
     }

@@ -45,7 +45,7 @@ final class EntityRowComparator implements AutoCloseable {
         Filter filter = copySession.enableFilter(original.getName());
         for (String name :
                 copySession.getFactory().getFilterDefinition(original.getName()).getParameterNames()) {
-            Object value = HibernateVersions.getFilterParameter(original, name);
+            Object value = HibernateCompatibility.getFilterParameter(original, name);
             if (value instanceof Collection<?> values) {
                 filter.setParameterList(name, values);
             } else if (value != null) {
@@ -59,7 +59,7 @@ final class EntityRowComparator implements AutoCloseable {
      * session.
      */
     void compare(List<LoadedEntity> sameTypeEntities) {
-        List<?> copies = HibernateVersions.load(
+        List<?> copies = HibernateCompatibility.load(
                 copySession,
                 sameTypeEntities.get(0).persister().getMappedClass(),
                 sameTypeEntities.stream().map(LoadedEntity::id).toList());

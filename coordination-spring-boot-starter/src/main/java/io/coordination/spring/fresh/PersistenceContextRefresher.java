@@ -20,9 +20,10 @@ final class PersistenceContextRefresher implements LockedWorkListener {
 
     PersistenceContextRefresher(StaleReadWarnings warnings, TransactionSnapshotChecker snapshots) {
         this.warnings = warnings;
-        this.hibernateRefresher = ClassUtils.isPresent("org.hibernate.Session", PersistenceContextRefresher.class.getClassLoader())
-                ? new HibernateSessionRefresher(warnings, snapshots)
-                : null;
+        this.hibernateRefresher =
+                ClassUtils.isPresent("org.hibernate.Session", PersistenceContextRefresher.class.getClassLoader())
+                        ? new HibernateSessionRefresher(warnings, snapshots)
+                        : null;
     }
 
     @Override

@@ -49,7 +49,8 @@ final class TransactionSnapshotChecker implements LockedWorkListener {
                 return;
             }
             int isolation = isolation(source, connection);
-            if (isolation >= Connection.TRANSACTION_REPEATABLE_READ && DriverTransactionStatus.mayHaveRunStatements(connection)) {
+            if (isolation >= Connection.TRANSACTION_REPEATABLE_READ
+                    && DriverTransactionStatus.mayHaveRunStatements(connection)) {
                 warnings.report(
                         StaleRead.SNAPSHOT,
                         lease,

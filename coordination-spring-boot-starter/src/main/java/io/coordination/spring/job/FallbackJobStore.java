@@ -57,7 +57,8 @@ public final class FallbackJobStore implements JobStore {
             if (warning.get() != null) {
                 database.checkWritePrivileges();
                 warning.set(null);
-                log.info("The table for scheduled jobs is now available." + " Each scheduled execution of a job now runs on only one instance.");
+                log.info("The table for scheduled jobs is now available."
+                        + " Each scheduled execution of a job now runs on only one instance.");
             }
             return rows;
         } catch (UnusableTableException missing) {

@@ -30,7 +30,8 @@ final class JobNames {
         synchronized (this) {
             register(lock, method);
             scheduleCounts.merge(method, 1, Integer::sum);
-            String baseName = methodsByLock.getOrDefault(lock, Set.of()).size() == 1 ? lock : lock + " (" + method + ")";
+            String baseName =
+                    methodsByLock.getOrDefault(lock, Set.of()).size() == 1 ? lock : lock + " (" + method + ")";
             String name = names.getOrDefault(method, baseName);
             for (int number = 2; !names.containsKey(method) && names.containsValue(name); number++) {
                 name = baseName + " #" + number;

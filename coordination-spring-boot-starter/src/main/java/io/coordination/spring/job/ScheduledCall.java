@@ -1,9 +1,9 @@
 package io.coordination.spring.job;
 
-import io.coordination.job.JobCallResult;
-import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.job.Firing;
 import io.coordination.job.HoldLimits;
+import io.coordination.job.JobCallResult;
+import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobTick;
 import io.coordination.lock.LeaseLoss;
@@ -148,7 +148,7 @@ public final class ScheduledCall {
      * Records that the work of this attempt takes effect even if the lease is lost, so that losing the lease does not
      * cause the tick to be retried.
      */
-    public void workIsDone() {
+    public void markWorkDone() {
         synchronized (this) {
             isWorkDone = true;
         }
@@ -185,7 +185,9 @@ public final class ScheduledCall {
                 .limit(MAXIMUM_CAUSES)
                 .anyMatch(cause -> cause instanceof LeaseLostException lost
                         && LEASE_EXPIRY_REASONS.contains(lost.loss().reason()));
-        return failure != null && hasLostLease && !isWorkDone ? new JobCallResult.Aborted(failure) : new JobCallResult.Ran(failure);
+        return failure != null && hasLostLease && !isWorkDone
+                ? new JobCallResult.Aborted(failure)
+                : new JobCallResult.Ran(failure);
     }
 
     /** Records an exception thrown by the scheduler's call, which the ShedLock adapter does not see. */

@@ -40,7 +40,8 @@ public final class SpringTasks {
             return findScheduledMethod(inner);
         }
         Object publisher = privateField(task, "publisher");
-        ScheduledMethod marked = publisher == null || !HAS_REACTOR ? null : JobPublishers.findScheduledMethod(publisher);
+        ScheduledMethod marked =
+                publisher == null || !HAS_REACTOR ? null : JobPublishers.findScheduledMethod(publisher);
         return marked != null ? marked : findSuspendingFunction(task);
     }
 

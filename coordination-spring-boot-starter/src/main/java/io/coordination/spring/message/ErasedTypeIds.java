@@ -25,13 +25,17 @@ final class ErasedTypeIds extends SerializationContexts {
 
     ErasedTypeIds() {}
 
-    private ErasedTypeIds(TokenStreamFactory streamFactory, SerializerFactory serializerFactory, SerializerCache cache) {
+    private ErasedTypeIds(
+            TokenStreamFactory streamFactory, SerializerFactory serializerFactory, SerializerCache cache) {
         super(streamFactory, serializerFactory, cache);
     }
 
     @Override
     protected SerializationContexts forMapper(
-            Object mapper, TokenStreamFactory streamFactory, SerializerFactory serializerFactory, SerializerCache cache) {
+            Object mapper,
+            TokenStreamFactory streamFactory,
+            SerializerFactory serializerFactory,
+            SerializerCache cache) {
         return new ErasedTypeIds(streamFactory, serializerFactory, cache);
     }
 
@@ -74,12 +78,14 @@ final class ErasedTypeIds extends SerializationContexts {
         /** @param property null if the payload itself is a collection, map or similar container */
         private ValueSerializer<Object> withTypeId(
                 ValueSerializer<Object> serializer, JavaType type, @Nullable BeanProperty property) {
-            TypeSerializer typeSerializer = property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
+            TypeSerializer typeSerializer =
+                    property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
             if (typeSerializer == null || !ErasedTypes.canWriteId(serializer, ValueSerializer.class)) {
                 return serializer;
             }
             return typeSerializer.getTypeIdResolver() != null
-                            && ErasedTypes.isClassName(typeSerializer.getTypeIdResolver().getMechanism())
+                            && ErasedTypes.isClassName(
+                                    typeSerializer.getTypeIdResolver().getMechanism())
                     ? serializer
                     : new TypeIdWriter(serializer, typeSerializer.forProperty(this, property));
         }

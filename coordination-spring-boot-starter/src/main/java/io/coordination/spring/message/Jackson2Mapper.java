@@ -60,7 +60,8 @@ final class Jackson2Mapper implements Mapper {
     }
 
     static Mapper internal() {
-        return new Jackson2Mapper(applyCodecSettings(new ObjectMapper()).registerModule(Jackson2Modules.javaTimeTypes()));
+        return new Jackson2Mapper(
+                applyCodecSettings(new ObjectMapper()).registerModule(Jackson2Modules.javaTimeTypes()));
     }
 
     /** @param original the mapper whose modules and settings are copied; it is not modified */
@@ -75,7 +76,8 @@ final class Jackson2Mapper implements Mapper {
         if (mapper.getSerializerProvider() instanceof DefaultSerializerProvider.Impl standard) {
             mapper.setSerializerProvider(new Jackson2TypeIds(standard));
         }
-        AnnotationIntrospector introspector = AnnotationIntrospector.pair(new Jackson2Aliases(), new Jackson2Subtypes());
+        AnnotationIntrospector introspector =
+                AnnotationIntrospector.pair(new Jackson2Aliases(), new Jackson2Subtypes());
         return mapper.deactivateDefaultTyping()
                 .setAnnotationIntrospectors(
                         AnnotationIntrospector.pair(
@@ -262,7 +264,8 @@ final class Jackson2Mapper implements Mapper {
         }
 
         @Override
-        public void serializeWithType(Object value, JsonGenerator json, SerializerProvider context, TypeSerializer typeSerializer)
+        public void serializeWithType(
+                Object value, JsonGenerator json, SerializerProvider context, TypeSerializer typeSerializer)
                 throws IOException {
             serialize(value, json, context);
         }

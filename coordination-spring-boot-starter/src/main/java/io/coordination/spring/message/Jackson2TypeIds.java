@@ -78,12 +78,14 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
     private JsonSerializer<Object> withTypeId(
             JsonSerializer<Object> serializer, JavaType type, @Nullable BeanProperty property)
             throws JsonMappingException {
-        TypeSerializer typeSerializer = property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
+        TypeSerializer typeSerializer =
+                property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
         if (typeSerializer == null || !ErasedTypes.canWriteId(serializer, JsonSerializer.class)) {
             return serializer;
         }
         return typeSerializer.getTypeIdResolver() != null
-                        && ErasedTypes.isClassName(typeSerializer.getTypeIdResolver().getMechanism())
+                        && ErasedTypes.isClassName(
+                                typeSerializer.getTypeIdResolver().getMechanism())
                 ? serializer
                 : new IdWriter(serializer, typeSerializer.forProperty(property));
     }

@@ -30,7 +30,7 @@ record AnnotatedMethod(
                 default -> new BlockingOperation(operation, transaction);
             };
         } else if (lock != null) {
-            call = switch (lock.result()) {
+            call = switch (lock.returnType()) {
                 case MONO, FLUX -> new ReactiveCall(lock);
                 default -> new BlockingCall(lock, transaction);
             };
@@ -39,7 +39,7 @@ record AnnotatedMethod(
             return restrictToLeader(call);
         }
         // Only the leader may claim a tick (a scheduled execution of the job)
-        return job.locked().result().isPublisher()
+        return job.locked().returnType().isPublisher()
                 ? new ReactiveJob(job, call)
                 : job.withCompletionReporting(restrictToLeader(job.withTickClaim(call)));
     }

@@ -62,7 +62,7 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
         if (AnnotatedElementUtils.hasAnnotation(method, CausalListener.class)) {
             ListenerParameters parameters = ListenerParameters.read(method, type, new ArrayList<>());
             if (parameters != null) {
-                new BindingReflectionHintsRegistrar().registerReflectionHints(hints, parameters.payload());
+                new BindingReflectionHintsRegistrar().registerReflectionHints(hints, parameters.payloadType());
             }
         }
     }

@@ -149,20 +149,24 @@ final class AnnotatedMethods implements JobFinder {
             problems.add(violation + ".");
         }
         var lockAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
-        LockedMethod lock =
-                lockAnnotations.isEmpty() ? null : LockedMethod.read(lockAnnotations, lockAttributes, configuredLocks, locks);
+        LockedMethod lock = lockAnnotations.isEmpty()
+                ? null
+                : LockedMethod.read(lockAnnotations, lockAttributes, configuredLocks, locks);
         JobMethod job = lock == null ? null : JobMethod.read(lock, lockAnnotations, lockAttributes, scheduledCalls);
         if (job != null) {
             jobFound = true;
         }
         var operationAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
-        OperationMethod operation =
-                operationAnnotation == null ? null : OperationMethod.read(operationAnnotation, operationAttributes, lock, durableMethods, executor);
+        OperationMethod operation = operationAnnotation == null
+                ? null
+                : OperationMethod.read(operationAnnotation, operationAttributes, lock, durableMethods, executor);
         var leaderAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         LeaderMethod leader = leaderOnly == null ? null : LeaderMethod.read(leaderOnly, leaderAttributes, coordinator);
 
-        boolean hasMultipleAnnotations =
-                Stream.of(lock, operationAnnotation, leaderOnly).filter(Objects::nonNull).count() > 1;
+        boolean hasMultipleAnnotations = Stream.of(lock, operationAnnotation, leaderOnly)
+                        .filter(Objects::nonNull)
+                        .count()
+                > 1;
         lockAttributes
                 .problems()
                 .forEach(problem -> problems.add(hasMultipleAnnotations ? "@WithLock: " + problem : problem));

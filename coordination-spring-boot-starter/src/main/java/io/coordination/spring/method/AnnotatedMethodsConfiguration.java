@@ -39,7 +39,8 @@ public final class AnnotatedMethodsConfiguration {
     static final class AutoProxyRegistrar implements ImportBeanDefinitionRegistrar {
 
         @Override
-        public void registerBeanDefinitions(AnnotationMetadata importingClassMetadata, BeanDefinitionRegistry registry) {
+        public void registerBeanDefinitions(
+                AnnotationMetadata importingClassMetadata, BeanDefinitionRegistry registry) {
             AopConfigUtils.registerAutoProxyCreatorIfNecessary(registry);
         }
     }
@@ -56,8 +57,8 @@ public final class AnnotatedMethodsConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static AnnotatedMethods coordinationAnnotatedMethods(
             ConfigurableListableBeanFactory beans,
-            ConfiguredLocks configured,
-            ScheduledCalls scheduled,
+            ConfiguredLocks configuredLocks,
+            ScheduledCalls scheduledCalls,
             ObjectProvider<RunningTransaction> transaction,
             ObjectProvider<DurableOperations> journal,
             ObjectProvider<DistributedLockManager> locks,
@@ -65,10 +66,10 @@ public final class AnnotatedMethodsConfiguration {
             ObjectProvider<InstanceCoordinator> coordinators) {
         return new AnnotatedMethods(
                 beans,
-                configured,
+                configuredLocks,
                 transaction.getIfAvailable(() -> RunningTransaction.NONE),
                 new DurableMethods(journal::getIfUnique),
-                scheduled,
+                scheduledCalls,
                 SingletonSupplier.of(locks::getObject),
                 SingletonSupplier.of(operations::getObject),
                 SingletonSupplier.of(coordinators::getObject));
@@ -85,9 +86,9 @@ public final class AnnotatedMethodsConfiguration {
     static AnnotationValidator coordinationAnnotationValidator(
             ConfigurableListableBeanFactory beans,
             AnnotatedMethods methods,
-            ConfiguredLocks configured,
+            ConfiguredLocks configuredLocks,
             ObjectProvider<Inbox> inboxes) {
-        return new AnnotationValidator(beans, methods, configured, new ListenerMethods(beans, inboxes));
+        return new AnnotationValidator(beans, methods, configuredLocks, new ListenerMethods(beans, inboxes));
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -38,11 +38,17 @@ final class AnnotatedOperationSettings {
         readDuration("rollbackTimeout", annotation.rollbackTimeout(), OperationOptions::withRollbackTimeout);
         readNumber("retries", annotation.retries(), (o, value) -> o.withRetries(value, o.retryBackoff()));
         readNumber("rollbackAttempts", annotation.rollbackAttempts(), OperationOptions::withRollbackAttempts);
-        addOverride(attributes.<Priority>single("priority", annotation.priority()), OperationOptions::withPriority);
-        addOverride(attributes.<Boolean>single("interrupt", annotation.interrupt()), OperationOptions::withInterrupt);
-        addOverride(attributes.<OnAbandoned>single("onAbandoned", annotation.onAbandoned()), OperationOptions::withOnAbandoned);
         addOverride(
-                attributes.<WhenDuplicate>single("whenDuplicate", annotation.whenDuplicate()),
+                attributes.<Priority>readSingleValue("priority", annotation.priority()),
+                OperationOptions::withPriority);
+        addOverride(
+                attributes.<Boolean>readSingleValue("interrupt", annotation.interrupt()),
+                OperationOptions::withInterrupt);
+        addOverride(
+                attributes.<OnAbandoned>readSingleValue("onAbandoned", annotation.onAbandoned()),
+                OperationOptions::withOnAbandoned);
+        addOverride(
+                attributes.<WhenDuplicate>readSingleValue("whenDuplicate", annotation.whenDuplicate()),
                 OperationOptions::withWhenDuplicate);
     }
 
@@ -60,14 +66,17 @@ final class AnnotatedOperationSettings {
             String attribute, String text, BiFunction<OperationOptions, Duration, OperationOptions> change) {
         OperationOptions defaults = OperationOptions.defaults();
         addOverride(
-                attributes.readDuration(attribute, text, value -> Objects.requireNonNull(change.apply(defaults, value))),
+                attributes.readDuration(
+                        attribute, text, value -> Objects.requireNonNull(change.apply(defaults, value))),
                 change);
     }
 
-    private void readNumber(String attribute, int number, BiFunction<OperationOptions, Integer, OperationOptions> change) {
+    private void readNumber(
+            String attribute, int number, BiFunction<OperationOptions, Integer, OperationOptions> change) {
         OperationOptions defaults = OperationOptions.defaults();
         addOverride(
-                attributes.number(attribute, number, value -> Objects.requireNonNull(change.apply(defaults, value))),
+                attributes.readNumber(
+                        attribute, number, value -> Objects.requireNonNull(change.apply(defaults, value))),
                 change);
     }
 

@@ -84,12 +84,13 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
     @Nullable
     Duration readDuration(String attribute, String text, Consumer<Duration> check) {
         String resolved = text(attribute, text);
-        Duration value = resolved.isBlank() ? null : create(attribute + " = ", () -> Quantities.parseDuration(resolved));
+        Duration value =
+                resolved.isBlank() ? null : tryCreate(attribute + " = ", () -> Quantities.parseDuration(resolved));
         return value == null ? null : validate(attribute, value, check);
     }
 
     @Nullable
-    Integer number(String attribute, int value, Consumer<Integer> check) {
+    Integer readNumber(String attribute, int value, Consumer<Integer> check) {
         return value == NOT_SET ? null : validate(attribute, value, check);
     }
 
@@ -99,7 +100,7 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
      * @param values an array that contains the value, or an empty array
      */
     @SuppressWarnings("unchecked")
-    <T> @Nullable T single(String attribute, Object values) {
+    <T> @Nullable T readSingleValue(String attribute, Object values) {
         int count = Array.getLength(values);
         if (count > 1) {
             problems.add(attribute + " has " + count + " values. Specify only one.");
@@ -109,7 +110,7 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
 
     /** Returns the value, or null if {@code check} rejects it. */
     <T> @Nullable T validate(String attribute, T value, Consumer<T> check) {
-        return create(attribute + ": ", () -> {
+        return tryCreate(attribute + ": ", () -> {
             check.accept(value);
             return value;
         });
@@ -119,7 +120,7 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
      * Returns null if {@code factory} rejects its arguments. The exception message is then added to the problems, with
      * the given prefix.
      */
-    <T> @Nullable T create(String prefix, Supplier<T> factory) {
+    <T> @Nullable T tryCreate(String prefix, Supplier<T> factory) {
         try {
             return factory.get();
         } catch (IllegalArgumentException invalid) {

@@ -71,8 +71,9 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         }
         listeners.register();
         configuredLocks.names().keySet().stream()
-                .filter(name ->
-                        lockNames.stream().map(configuredLocks.variables()::entryFor).noneMatch(name::equals))
+                .filter(name -> lockNames.stream()
+                        .map(configuredLocks.variables()::entryFor)
+                        .noneMatch(name::equals))
                 .forEach(name -> log.info(
                         "coordination.locks.names has settings for the lock \"{}\", which no annotated method uses",
                         name));

@@ -19,20 +19,22 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
 
     @Override
     public @Nullable Object run(MethodInvocation invocation) throws Throwable {
-        LockSet requestedLocks = method.locksOf(invocation);
+        LockSet requestedLocks = method.resolveLocks(invocation);
         Lease lease;
         try {
-            lease = LockSets.acquire(method.locks().get(), requestedLocks);
+            lease = LockSets.acquire(method.lockManager().get(), requestedLocks);
         } catch (InterruptedException interrupted) {
             throw CallInterruptedException.of("the lock " + requestedLocks, method.method(), interrupted);
         } catch (LockNotAcquiredException notAcquired) {
             if (method.shouldSkip(notAcquired, invocation)) {
-                return method.result().skipped();
+                return method.returnType().skippedResult();
             }
             method.proceedOrThrow(notAcquired);
             return invocation.proceed();
         }
-        return method.result().isStage() ? runUntilCompleted(invocation, lease) : runUntilReturned(invocation, lease);
+        return method.returnType().isStage()
+                ? runUntilCompleted(invocation, lease)
+                : runUntilReturned(invocation, lease);
     }
 
     @SuppressWarnings("try") // closes the frame before the lease
@@ -44,7 +46,7 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
             Object result = invocation.proceed();
             ScheduledCall scheduledCall = ScheduledCall.of(invocation);
             if (scheduledCall != null) {
-                scheduledCall.workIsDone();
+                scheduledCall.markWorkDone();
             }
             return result;
         } finally {

@@ -32,7 +32,7 @@ internal object BlockingCoroutine {
         Mono.deferContextual { contextView ->
             val context = Context.of(contextView).delete(OperationContext::class.java)
             Mono.fromCallable {
-                run(bean, method, arguments, if (lease == null) context else LeaseContext.with(context, lease))
+                run(bean, method, arguments, if (lease == null) context else LeaseContext.withLease(context, lease))
             }
         }
 
@@ -40,7 +40,8 @@ internal object BlockingCoroutine {
         var completion: CompletableFuture<Unit>? = null
         try {
             runBlocking {
-                completion = CompletableFuture<Unit>().also { future ->
+                completion =
+                    CompletableFuture<Unit>().also { future ->
                         coroutineContext.job.invokeOnCompletion { future.complete(Unit) }
                     }
                 context.withElements { elements -> withContext(elements) { call(bean, method, arguments, context) } }

@@ -34,7 +34,7 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
             throw call.toInterruptedException(interrupted);
         }
         if (call.shouldSkip(result.failure())) {
-            return method.result().skipped();
+            return method.result().skippedResult();
         }
         if (result.failure() != null) {
             throw result.failure();
@@ -52,7 +52,7 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
         CompletableFuture<@Nullable Object> result = handle.result();
         return result.isCompletedExceptionally()
                         && call.shouldSkip(Result.of(handle).failure())
-                ? method.result().skipped()
+                ? method.result().skippedResult()
                 : result;
     }
 

@@ -27,7 +27,8 @@ import org.springframework.expression.spel.support.StandardEvaluationContext;
  * the call. Spring's own context copies the arguments into a map on every call, which would cost more than acquiring
  * the lock.
  */
-record CallContext(EvaluationContext sharedContext, Map<String, Integer> argumentIndexes, MethodInvocation call, TypedValue root)
+record CallContext(
+        EvaluationContext sharedContext, Map<String, Integer> argumentIndexes, MethodInvocation call, TypedValue root)
         implements EvaluationContext {
 
     /**
@@ -35,7 +36,10 @@ record CallContext(EvaluationContext sharedContext, Map<String, Integer> argumen
      * {@code #p0} and {@code #a0}, and by name if the parameter names are known.
      */
     static Function<MethodInvocation, EvaluationContext> createFactory(
-            Method method, @Nullable String @Nullable [] parameterNames, BeanFactory beans, TypeConverter typeConverter) {
+            Method method,
+            @Nullable String @Nullable [] parameterNames,
+            BeanFactory beans,
+            TypeConverter typeConverter) {
         Map<String, Integer> argumentIndexes = new HashMap<>();
         for (int i = 0; i < Signatures.parameterCount(method); i++) {
             argumentIndexes.put("p" + i, i);
@@ -48,7 +52,10 @@ record CallContext(EvaluationContext sharedContext, Map<String, Integer> argumen
         sharedContext.setBeanResolver(new BeanFactoryResolver(beans));
         sharedContext.setTypeConverter(typeConverter);
         return call -> new CallContext(
-                sharedContext, argumentIndexes, call, new TypedValue(new CallRoot(method, call.getThis(), call.getArguments())));
+                sharedContext,
+                argumentIndexes,
+                call,
+                new TypedValue(new CallRoot(method, call.getThis(), call.getArguments())));
     }
 
     @Override

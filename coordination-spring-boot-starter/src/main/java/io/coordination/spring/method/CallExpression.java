@@ -32,7 +32,7 @@ record CallExpression(
         SpelExpression expression,
         List<PropertyPath.ReflectiveRead> reads,
         KeyText keyText,
-        Function<MethodInvocation, EvaluationContext> context) {
+        Function<MethodInvocation, EvaluationContext> contextFactory) {
 
     /**
      * Parses and validates an attribute. Returns null if it is blank or cannot be parsed.
@@ -51,7 +51,8 @@ record CallExpression(
         ConversionService conversion = attributes.beans().getConversionService();
         var keyText =
                 new KeyText(source, conversion == null ? DefaultConversionService.getSharedInstance() : conversion);
-        var contextFactory = CallContext.createFactory(attributes.method(), parameterNames, attributes.beans(), keyText);
+        var contextFactory =
+                CallContext.createFactory(attributes.method(), parameterNames, attributes.beans(), keyText);
         return new CallExpression(source, expression, rules.reads, keyText, contextFactory);
     }
 
@@ -76,12 +77,12 @@ record CallExpression(
 
     /** Evaluates an expression that yields a single value, and returns that value as a string. */
     String text(MethodInvocation invocation) {
-        return convertToString(expression.getValue(context.apply(invocation)));
+        return convertToString(expression.getValue(contextFactory.apply(invocation)));
     }
 
     /** Evaluates an expression that yields any number of values, and returns them as strings. */
     List<String> evaluateAll(MethodInvocation invocation) {
-        Object value = expression.getValue(context.apply(invocation));
+        Object value = expression.getValue(contextFactory.apply(invocation));
         if (value instanceof Optional<?> optional) {
             return optional.map(this::convertToString).stream().toList();
         }
@@ -90,7 +91,7 @@ record CallExpression(
 
     /** Evaluates a lock key, which is a single value or the elements of a collection or array. */
     List<String> evaluateKeys(MethodInvocation invocation) {
-        Object value = ObjectUtils.unwrapOptional(expression.getValue(context.apply(invocation)));
+        Object value = ObjectUtils.unwrapOptional(expression.getValue(contextFactory.apply(invocation)));
         // A byte or char array, such as a hash, is treated as a single value and rejected, because it has no string
         // form
         return value instanceof byte[] || value instanceof char[] ? List.of(convertToString(value)) : convertAll(value);

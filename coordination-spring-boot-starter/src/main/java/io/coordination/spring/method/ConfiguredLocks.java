@@ -36,8 +36,8 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
     public Map<String, LockOptions> namedOptions() {
         Map<String, LockOptions> options = new HashMap<>();
         names.keySet()
-                .forEach(name ->
-                        options.put(name, resolveSettings(name, LockSettings.NONE).withDefaults(LockOptions.defaults())));
+                .forEach(name -> options.put(
+                        name, resolveSettings(name, LockSettings.NONE).withDefaults(LockOptions.defaults())));
         return options;
     }
 

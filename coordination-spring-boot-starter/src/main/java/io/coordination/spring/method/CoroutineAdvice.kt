@@ -53,13 +53,14 @@ internal class CoroutineAdvice(
             try {
                 leader.coordinator().get().leadUntil(leader.group(), finished) { stopRequested.complete(Unit) }
             } catch (notLeader: NotLeaderException) {
-                return if (leader.elsewhere() == Elsewhere.FAIL) throw notLeader else leader.result().skipped()
+                return if (leader.elsewhere() == Elsewhere.FAIL) throw notLeader
+                else leader.returnType().skippedResult()
             }
         try {
             return runAndReportLeaseLoss(leadership.lease()) {
                 val scope = currentCoroutineContext().job
                 stopRequested.thenRun { scope.cancel() }
-                inner(LeaseContext.with(context, leadership.lease()))
+                inner(LeaseContext.withLease(context, leadership.lease()))
             }
         } catch (cancelled: CancellationException) {
             if (currentCoroutineContext().isActive) {
@@ -78,14 +79,14 @@ internal class CoroutineAdvice(
         val lock = method.lock() ?: return work(context)
         val lease =
             try {
-                CoroutineLease.acquire(lock.locks().get(), lock.locksOf(call), context)
+                CoroutineLease.acquire(lock.lockManager().get(), lock.resolveLocks(call), context)
             } catch (notAcquired: LockNotAcquiredException) {
                 if (lock.shouldSkip(notAcquired, call)) {
-                    return lock.result().skipped()
+                    return lock.returnType().skippedResult()
                 }
                 lock.proceedOrThrow(notAcquired)
                 return work(context)
             }
-        return lease.hold { leaseContext -> work(leaseContext).also { ScheduledCall.of(call)?.workIsDone() } }
+        return lease.hold { leaseContext -> work(leaseContext).also { ScheduledCall.of(call)?.markWorkDone() } }
     }
 }

@@ -39,16 +39,20 @@ internal object CoroutineCall {
      * Runs the work as a child of the caller, so that a cancelled scope waits until the lock is released, even though
      * Spring resumes the caller immediately.
      */
-    private fun runSuspendingFunction(annotated: AnnotatedMethod, call: MethodInvocation): Mono<Any> = Mono.create { sink ->
-        val caller = call.continuation().context
-        val context = (caller[ReactorContext]?.context ?: Context.empty()).putAll(sink.contextView())
-        val advice = CoroutineAdvice(annotated, call) { innerContext -> AdvisedCoroutine.call(innerContext) { call.proceedIn(it) } }
-        val job =
-            CoroutineScope(caller + ReactorContext(context)).launch(start = CoroutineStart.UNDISPATCHED) {
-                runCatching { advice.run() }.fold(sink::success, sink::error)
-            }
-        sink.onCancel { job.cancel() }
-    }
+    private fun runSuspendingFunction(annotated: AnnotatedMethod, call: MethodInvocation): Mono<Any> =
+        Mono.create { sink ->
+            val caller = call.continuation().context
+            val context = (caller[ReactorContext]?.context ?: Context.empty()).putAll(sink.contextView())
+            val advice =
+                CoroutineAdvice(annotated, call) { innerContext ->
+                    AdvisedCoroutine.call(innerContext) { call.proceedIn(it) }
+                }
+            val job =
+                CoroutineScope(caller + ReactorContext(context)).launch(start = CoroutineStart.UNDISPATCHED) {
+                    runCatching { advice.run() }.fold(sink::success, sink::error)
+                }
+            sink.onCancel { job.cancel() }
+        }
 
     private fun runFlowFunction(annotated: AnnotatedMethod, call: MethodInvocation): Flow<Any?> =
         createAdvisedFlow(annotated, call) {

@@ -26,10 +26,10 @@ private constructor(
 ) {
 
     suspend fun <T> hold(work: suspend (Context) -> T): T {
-        val leaseContext = LeaseContext.with(context, lease)
+        val leaseContext = LeaseContext.withLease(context, lease)
         try {
             return runAndReportLeaseLoss(lease) {
-                if (lockSet.interruptsWhenLost()) {
+                if (lockSet.shouldInterruptOnLoss()) {
                     val scope = currentCoroutineContext().job
                     lease.onLost { scope.cancel() }
                 }
@@ -37,7 +37,7 @@ private constructor(
             }
         } catch (cancelled: CancellationException) {
             // The transaction of a Flow may still be about to commit
-            LeaseContext.cancel(leaseContext)
+            LeaseContext.markCancelled(leaseContext)
             throw cancelled
         } finally {
             withContext(NonCancellable) { pending.release().awaitSingleOrNull() }
@@ -62,7 +62,9 @@ private constructor(
         /** Implements `withLock`. */
         suspend fun <T> run(locks: DistributedLockManager, lockSet: LockSet, body: suspend (Lease) -> T): T =
             acquire(locks, lockSet, reactorContext()).hold { leaseContext ->
-                leaseContext.withElements { elements -> withContext(elements) { body(leaseContext.get(Lease::class.java)) } }
+                leaseContext.withElements { elements ->
+                    withContext(elements) { body(leaseContext.get(Lease::class.java)) }
+                }
             }
     }
 }
@@ -76,7 +78,7 @@ internal suspend fun <T> runAndReportLeaseLoss(lease: Lease, work: suspend () ->
         try {
             coroutineScope { work() }
         } catch (failure: Throwable) {
-            val lost = LostLease.exceptionOf(lease)
+            val lost = LostLeases.findLossException(lease)
             when {
                 lost == null || failure is LeaseLostException -> Unit
                 failure !is CancellationException -> failure.addSuppressed(lost)
@@ -84,6 +86,6 @@ internal suspend fun <T> runAndReportLeaseLoss(lease: Lease, work: suspend () ->
             }
             throw failure
         }
-    LostLease.throwIfLost(lease)
+    LostLeases.throwIfLost(lease)
     return result
 }

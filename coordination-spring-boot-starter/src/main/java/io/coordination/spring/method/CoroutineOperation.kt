@@ -28,7 +28,7 @@ internal class CoroutineOperation(
         val completion = CompletableFuture<Any?>()
 
         fun abandon() {
-            completion.completeExceptionally(SubscriptionOperation.cancellation(operation))
+            completion.completeExceptionally(SubscriptionOperation.cancellationCause(operation))
         }
     }
 
@@ -39,7 +39,9 @@ internal class CoroutineOperation(
     suspend fun run(work: suspend (Context) -> Any?): Any? {
         currentCoroutineContext().ensureActive()
         subscription.result.whenComplete { _, _ -> attempts.close() }
-        subscription.submit { operation -> Attempt(operation).also { if (attempts.trySend(it).isFailure) it.abandon() }.completion }
+        subscription.submit { operation ->
+            Attempt(operation).also { if (attempts.trySend(it).isFailure) it.abandon() }.completion
+        }
         try {
             for (attempt in attempts) {
                 run(attempt, work)
@@ -53,7 +55,7 @@ internal class CoroutineOperation(
                 withContext(NonCancellable) { subscription.whenSucceededOrRolledBack().await() }
             }
         }
-        return subscription.result.await() ?: method.result().skipped()
+        return subscription.result.await() ?: method.result().skippedResult()
     }
 
     private suspend fun run(attempt: Attempt, work: suspend (Context) -> Any?) {

@@ -70,13 +70,14 @@ record DeclaredLock(
     static DeclaredLock read(WithLock annotation, AnnotationAttributes attributes, ConfiguredLocks configuredLocks) {
         attributes.checkName(annotation.name());
         boolean hasDefaultName = annotation.name().isEmpty();
-        String name =
-                hasDefaultName ? MethodNames.name(attributes.method()) : attributes.resolve("name", annotation.name());
+        String name = hasDefaultName
+                ? MethodNames.defaultName(attributes.method())
+                : attributes.resolve("name", annotation.name());
         // Validates the lock name
-        attributes.create("", () -> Resource.named(name));
+        attributes.tryCreate("", () -> Resource.named(name));
         CallExpression key = CallExpression.read("key", "lock \"" + name + "\"", annotation.key(), attributes);
         LockSettings settings = configuredLocks.resolveSettings(name, settings(annotation, attributes));
-        LockOptions options = attributes.create(
+        LockOptions options = attributes.tryCreate(
                 "the settings of coordination.locks for \"" + name + "\": ",
                 () -> settings.withDefaults(LockOptions.defaults()));
         return new DeclaredLock(
@@ -94,13 +95,13 @@ record DeclaredLock(
                 attributes.readDuration("lease", annotation.lease(), defaults::withLease),
                 attributes.readDuration("waitAtMost", annotation.waitAtMost(), defaults::withWaitAtMost),
                 attributes.readDuration("retryInterval", annotation.retryInterval(), defaults::withRetryInterval),
-                attributes.number("maxRetries", annotation.maxRetries(), defaults::withMaxRetries),
+                attributes.readNumber("maxRetries", annotation.maxRetries(), defaults::withMaxRetries),
                 attributes.readDuration("maximumHold", annotation.maximumHold(), defaults::withMaximumHold),
-                attributes.single("onLost", annotation.onLost()),
-                attributes.single("renew", annotation.renew()),
+                attributes.readSingleValue("onLost", annotation.onLost()),
+                attributes.readSingleValue("renew", annotation.renew()),
                 attributes.readDuration("minimumHold", annotation.minimumHold(), defaults::withMinimumHold),
-                attributes.single("whenBusy", annotation.whenBusy()),
-                attributes.single("onStoreFailure", annotation.onStoreFailure()),
+                attributes.readSingleValue("whenBusy", annotation.whenBusy()),
+                attributes.readSingleValue("onStoreFailure", annotation.onStoreFailure()),
                 attributes.validate("permits", annotation.permits(), defaults::withPermits));
     }
 }

@@ -51,7 +51,7 @@ final class DefaultNames {
         Object target = ProxyMethod.getUltimateTarget(beans.getSingleton(beanName));
         Usage usage = new Usage(beanName, target, location, lock != null && lock.mayWait());
         if (annotated.declaredLocks().stream().anyMatch(DeclaredLock::hasDefaultName)) {
-            String name = MethodNames.name(method);
+            String name = MethodNames.defaultName(method);
             Usage other = findConflict(locks, name, usage);
             if (other != null && other.mayWait() && usage.mayWait()) {
                 log.warn("{}: {}", location, conflictMessage("lock", name, other, "one waits while the other runs"));

@@ -95,7 +95,7 @@ final class DurableMethod {
     }
 
     @SuppressWarnings("unchecked") // the result has the method's return type
-    <T extends @Nullable Object> Operation<T> of(Operation<T> operation, ProxyMethodInvocation call) {
+    <T extends @Nullable Object> Operation<T> makeDurable(Operation<T> operation, ProxyMethodInvocation call) {
         if (beanName == null) {
             lastReceiver = RollbackMethod.Receiver.of(call);
         }

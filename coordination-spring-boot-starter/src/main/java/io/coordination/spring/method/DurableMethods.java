@@ -53,7 +53,11 @@ final class DurableMethods {
                 .map(formerName -> attributes.text("formerNames", formerName))
                 .toList();
         var declaration = new DurableMethod.Declaration(
-                name, formerNames, !annotation.id().isBlank(), rollback, lock == null ? List.of() : lock.declaredLocks());
+                name,
+                formerNames,
+                !annotation.id().isBlank(),
+                rollback,
+                lock == null ? List.of() : lock.declaredLocks());
         return problems.isEmpty() ? register(declaration, attributes) : null;
     }
 

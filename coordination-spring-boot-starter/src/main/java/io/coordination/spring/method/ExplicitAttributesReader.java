@@ -77,8 +77,14 @@ final class ExplicitAttributesReader extends ClassVisitor {
 
     @Override
     public @Nullable MethodVisitor visitMethod(
-            int access, String name, String methodDescriptor, @Nullable String signature, String @Nullable [] exceptions) {
-        if (method == null || !name.equals(method.getName()) || !methodDescriptor.equals(Type.getMethodDescriptor(method))) {
+            int access,
+            String name,
+            String methodDescriptor,
+            @Nullable String signature,
+            String @Nullable [] exceptions) {
+        if (method == null
+                || !name.equals(method.getName())
+                || !methodDescriptor.equals(Type.getMethodDescriptor(method))) {
             return null;
         }
         return new MethodVisitor(api) {

@@ -23,7 +23,7 @@ record FluxOperation(OperationMethod method) implements MethodCall {
     public Object run(MethodInvocation invocation) {
         MethodInvocation call = ((ProxyMethodInvocation) invocation).invocableClone();
         return Flux.deferContextual(
-                context -> new Subscription(new SubscriptionOperation(method, call, context)).values());
+                context -> new Subscription(new SubscriptionOperation(method, call, context)).run());
     }
 
     private static final class Subscription {
@@ -41,7 +41,7 @@ record FluxOperation(OperationMethod method) implements MethodCall {
             this.operation = operation;
         }
 
-        Flux<Object> values() {
+        Flux<Object> run() {
             return Mono.create(sink -> operation.submit(sink, context -> startAttempt(context, sink)))
                     .flatMapMany(context -> invokeMethod((OperationContext) context))
                     .doOnCancel(operation::cancel);
@@ -50,7 +50,7 @@ record FluxOperation(OperationMethod method) implements MethodCall {
         private CompletionStage<@Nullable Object> startAttempt(OperationContext context, MonoSink<Object> sink) {
             context.onCancel(() -> {
                 if (hasSource.compareAndSet(false, true)) {
-                    completion.completeExceptionally(SubscriptionOperation.cancellation(context));
+                    completion.completeExceptionally(SubscriptionOperation.cancellationCause(context));
                 }
             });
             sink.success(context);
@@ -67,7 +67,7 @@ record FluxOperation(OperationMethod method) implements MethodCall {
                     .doOnError(completion::completeExceptionally)
                     .doFinally(signal -> {
                         if (signal == SignalType.CANCEL) {
-                            completion.completeExceptionally(SubscriptionOperation.cancellation(context));
+                            completion.completeExceptionally(SubscriptionOperation.cancellationCause(context));
                         }
                     })
                     // Complete instead of failing, because takeUntilOther cancels the work only on completion

@@ -53,7 +53,9 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
         }
         boolean usesJdkProxy =
                 bean == null ? isProxiedByInterfaces(targetClass, beanName) : AopUtils.isJdkDynamicProxy(bean);
-        return usesJdkProxy ? findInterfaceProxyProblem(method, targetClass) : findClassProxyProblem(method, targetClass);
+        return usesJdkProxy
+                ? findInterfaceProxyProblem(method, targetClass)
+                : findClassProxyProblem(method, targetClass);
     }
 
     /** Also returns true for an opaque proxy, which does not expose its advisors. */

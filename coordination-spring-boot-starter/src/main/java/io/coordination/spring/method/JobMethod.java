@@ -57,7 +57,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         DeclaredLock lock = locked.declaredLocks().get(annotations.indexOf(merged.synthesize()));
         JobSettings baseSettings = JobSettings.of(lock.options().lease())
                 .withFiresWithoutStore(locked.onStoreFailure() != OnStoreFailure.SKIP);
-        JobSettings settings = attributes.create(
+        JobSettings settings = attributes.tryCreate(
                 "",
                 () -> baseSettings
                         .withRetriesAfterCrash(annotation.retriesAfterCrash())
@@ -126,10 +126,10 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
             throw new JobNotStartedException(MethodNames.describe(locked.method()), tick);
         }
-        if ((locked.result().isStage() || locked.result().isPublisher()) && !locked.abortsOnLeaseLoss()) {
+        if ((locked.returnType().isStage() || locked.returnType().isPublisher()) && !locked.abortsOnLeaseLoss()) {
             // Asynchronous work that is not aborted on lease loss runs to completion, and reports the loss only
             // afterwards
-            call.workIsDone();
+            call.markWorkDone();
         }
         return tick;
     }
@@ -153,7 +153,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         Class<?> type = locked.method().getReturnType();
         return type.isPrimitive() && type != void.class
                 ? Array.get(Array.newInstance(type, 1), 0)
-                : locked.result().skipped();
+                : locked.returnType().skippedResult();
     }
 
     /**

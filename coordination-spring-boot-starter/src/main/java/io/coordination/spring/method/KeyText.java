@@ -88,7 +88,9 @@ final class KeyText implements TypeConverter {
             Object elements = withPortableElements(unwrapped);
             return standardConverter.convertValue(elements, TypeDescriptor.forObject(elements), to);
         }
-        return standardConverter.canConvert(from, to) ? standardConverter.convertValue(value, from, to) : value.toString();
+        return standardConverter.canConvert(from, to)
+                ? standardConverter.convertValue(value, from, to)
+                : value.toString();
     }
 
     private static @Nullable Object withPortableElements(@Nullable Object input) {
@@ -166,7 +168,8 @@ final class KeyText implements TypeConverter {
             protected EntityId computeValue(Class<?> type) {
                 Set<String> declared = new TreeSet<>();
                 ReflectionUtils.doWithFields(type, field -> declared.add(field.getName()), EntityId::isId);
-                ReflectionUtils.doWithMethods(type, getter -> declared.add(propertyName(getter.getName())), EntityId::isId);
+                ReflectionUtils.doWithMethods(
+                        type, getter -> declared.add(propertyName(getter.getName())), EntityId::isId);
                 if (!declared.isEmpty()) {
                     return new EntityId(List.copyOf(declared), true);
                 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param coordinator the coordinator, looked up on the first call
  */
-record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Supplier<InstanceCoordinator> coordinator) {
+record LeaderMethod(
+        String group, Elsewhere elsewhere, ReturnType returnType, Supplier<InstanceCoordinator> coordinator) {
 
     /** Returns a call that runs {@code inner} only on the leader. */
     @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
@@ -30,7 +31,7 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
                 if (hasBegun.get() || elsewhere == Elsewhere.FAIL) {
                     throw notLeader;
                 }
-                return result.skipped();
+                return returnType.skippedResult();
             }
         };
     }
@@ -53,7 +54,7 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
         }
         if (problems.isEmpty()) {
             // Fails for an unknown group
-            attributes.create("", () -> coordinator.get().status(group));
+            attributes.tryCreate("", () -> coordinator.get().status(group));
         }
         return new LeaderMethod(group, annotation.elsewhere(), returnType, coordinator);
     }

@@ -18,14 +18,14 @@ final class LeaseContext {
 
     private LeaseContext() {}
 
-    static Context with(Context context, Lease lease) {
-        Map<Resource, Lease> merged = new HashMap<>(held(context));
+    static Context withLease(Context context, Lease lease) {
+        Map<Resource, Lease> merged = new HashMap<>(getHeldLeases(context));
         merged.putAll(lease.byResource());
         return context.put(Lease.class, lease).put(HeldLeases.class, new HeldLeases(merged, new AtomicBoolean()));
     }
 
     /** Returns the innermost lease of each requested resource. A context may outlive its leases. */
-    static Map<Resource, Lease> held(ContextView context) {
+    static Map<Resource, Lease> getHeldLeases(ContextView context) {
         HeldLeases heldLeases = context.getOrDefault(HeldLeases.class, null);
         return heldLeases == null ? Map.of() : heldLeases.byResource();
     }
@@ -34,9 +34,9 @@ final class LeaseContext {
      * Marks the work under the innermost lease as cancelled. Call this before the release, so that a transaction that
      * is about to commit rolls back.
      *
-     * @param leaseContext a context returned by {@link #with}
+     * @param leaseContext a context returned by {@link #withLease}
      */
-    static void cancel(ContextView leaseContext) {
+    static void markCancelled(ContextView leaseContext) {
         leaseContext.get(HeldLeases.class).cancelled().set(true);
     }
 

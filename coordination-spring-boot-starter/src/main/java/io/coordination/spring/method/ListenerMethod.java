@@ -47,9 +47,9 @@ final class ListenerMethod implements MessageHandler<Object> {
             resolvedMethod = cached;
         }
         if (Signatures.isCoroutine(method)) {
-            BlockingCoroutine.run(bean, cached.method, parameters.arguments(message));
+            BlockingCoroutine.run(bean, cached.method, parameters.resolveArguments(message));
         } else {
-            ProxyMethod.call(bean, cached.method, parameters.arguments(message));
+            ProxyMethod.call(bean, cached.method, parameters.resolveArguments(message));
         }
     }
 

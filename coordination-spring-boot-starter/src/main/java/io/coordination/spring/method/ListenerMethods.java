@@ -43,7 +43,8 @@ final class ListenerMethods {
         }
         String otherLocation = locations().putIfAbsent(subscriber.name(), location);
         if (otherLocation != null) {
-            problems.add("its name \"" + subscriber.name() + "\" is also used by " + otherLocation + ". Rename one of them.");
+            problems.add("its name \"" + subscriber.name() + "\" is also used by " + otherLocation
+                    + ". Rename one of them.");
         }
         subscribers.add(subscriber);
     }
@@ -99,15 +100,15 @@ final class ListenerMethods {
         ListenerMethod listener = new ListenerMethod(beanFactory, beanName, method, parameters);
         MessageHandler<Object> handler =
                 annotation.oncePerApplication() ? new OnceListenerMethod(listener, key) : listener;
-        return attributes.create(
-                "", () -> new Subscriber<>(name, topic, parameters.payload(), handler, options, null, null));
+        return attributes.tryCreate(
+                "", () -> new Subscriber<>(name, topic, parameters.payloadType(), handler, options, null, null));
     }
 
     private void validateOncePerApplication(CausalListener annotation, String topic, List<String> problems) {
         if (!annotation.oncePerApplication()) {
             if (!annotation.key().isEmpty()) {
-                problems.add(
-                        "key applies only to a listener that runs once per application." + " Add oncePerApplication = true, or remove the key.");
+                problems.add("key applies only to a listener that runs once per application."
+                        + " Add oncePerApplication = true, or remove the key.");
             }
             return;
         }

@@ -16,7 +16,7 @@ import org.springframework.core.GenericTypeResolver;
  *
  * @param messageFlags for each parameter, whether it receives the whole message rather than the payload
  */
-record ListenerParameters(Type payload, List<Boolean> messageFlags) {
+record ListenerParameters(Type payloadType, List<Boolean> messageFlags) {
 
     private static final Set<List<Boolean>> SUPPORTED_SIGNATURES =
             Set.of(List.of(false), List.of(true), List.of(false, true), List.of(true, false));
@@ -32,7 +32,8 @@ record ListenerParameters(Type payload, List<Boolean> messageFlags) {
             return null;
         }
         int payloadIndex = Math.max(0, messageFlags.indexOf(false));
-        Type payloadType = GenericTypeResolver.resolveType(method.getGenericParameterTypes()[payloadIndex], targetClass);
+        Type payloadType =
+                GenericTypeResolver.resolveType(method.getGenericParameterTypes()[payloadIndex], targetClass);
         if (messageFlags.get(payloadIndex)) {
             payloadType = payloadType instanceof ParameterizedType message ? message.getActualTypeArguments()[0] : null;
         }
@@ -45,7 +46,7 @@ record ListenerParameters(Type payload, List<Boolean> messageFlags) {
     }
 
     @Nullable
-    Object[] arguments(ReceivedMessage<?> message) {
+    Object[] resolveArguments(ReceivedMessage<?> message) {
         return messageFlags.stream()
                 .map(isMessage -> isMessage ? message : message.payload())
                 .toArray();

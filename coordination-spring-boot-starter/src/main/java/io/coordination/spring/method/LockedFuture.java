@@ -49,7 +49,7 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
     // Checks for a loss before the release, because a released lease no longer reports that it was lost
     private void releaseAndComplete(@Nullable T value, @Nullable Throwable failure) {
         if (hasEnded.compareAndSet(false, true)) {
-            LeaseLostException lost = LostLease.exceptionOf(lease);
+            LeaseLostException lost = LostLeases.findLossException(lease);
             Object unused = lease.closeAsync().thenRun(() -> completeWith(value, failure, lost));
         }
     }

@@ -28,15 +28,18 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * A method with one or more {@code @WithLock} annotations.
  *
  * @param method the method of the target class
- * @param locks the lock manager, looked up at the first call
+ * @param lockManager the lock manager, looked up at the first call
  */
 record LockedMethod(
-        Method method, List<DeclaredLock> declaredLocks, ReturnType result, Supplier<DistributedLockManager> locks) {
+        Method method,
+        List<DeclaredLock> declaredLocks,
+        ReturnType returnType,
+        Supplier<DistributedLockManager> lockManager) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /** Returns the locks for a call. If two annotations name the same resource, the options of the first one apply. */
-    LockSet locksOf(MethodInvocation invocation) {
+    LockSet resolveLocks(MethodInvocation invocation) {
         DeclaredLock first = declaredLocks.get(0);
         List<Resource> firstResources = first.resources(invocation);
         if (declaredLocks.size() == 1 && firstResources.size() == 1) {
@@ -121,7 +124,8 @@ record LockedMethod(
     private boolean shouldSkipWhenBusy(String name) {
         List<DeclaredLock> locksWithName =
                 declaredLocks.stream().filter(lock -> lock.name().equals(name)).toList();
-        return (locksWithName.isEmpty() ? declaredLocks : locksWithName).stream().allMatch(lock -> lock.whenBusy() == WhenBusy.SKIP);
+        return (locksWithName.isEmpty() ? declaredLocks : locksWithName)
+                .stream().allMatch(lock -> lock.whenBusy() == WhenBusy.SKIP);
     }
 
     /** Reads the annotations. The result must not be used if {@code attributes} reports problems afterwards. */
@@ -134,7 +138,8 @@ record LockedMethod(
         List<DeclaredLock> declaredLocks = annotations.stream()
                 .map(annotation -> DeclaredLock.read(annotation, attributes, configuredLocks))
                 .toList();
-        LockedMethod read = new LockedMethod(method, declaredLocks, ReturnType.of(method, attributes.targetClass()), lockManager);
+        LockedMethod read =
+                new LockedMethod(method, declaredLocks, ReturnType.of(method, attributes.targetClass()), lockManager);
         read.checkPolicies(attributes.problems());
         return read;
     }
@@ -147,14 +152,14 @@ record LockedMethod(
             checkCanSkip("onStoreFailure", problems);
         }
         if (onStoreFailure() == OnStoreFailure.PROCEED
-                && (result.isPublisher() || AnnotatedElementUtils.hasAnnotation(method, AtomicOperation.class))) {
+                && (returnType.isPublisher() || AnnotatedElementUtils.hasAnnotation(method, AtomicOperation.class))) {
             problems.add("onStoreFailure: an operation, a Mono, a Flux or a Flow cannot run without its lock."
                     + " Set onStoreFailure to FAIL or SKIP on the method.");
         }
     }
 
     private void checkCanSkip(String attribute, List<String> problems) {
-        if (!result.canSkip() && ReturnType.findProblem(method) == null) {
+        if (!returnType.canSkip() && ReturnType.findProblem(method) == null) {
             problems.add("a skipped call has no value for its return type, which is "
                     + Signatures.returnType(method).getSimpleName()
                     + ". Return void, Optional, Mono, Flux, a nullable Kotlin type, or a CompletionStage of Void or Optional, or set "

@@ -10,7 +10,7 @@ final class MethodNames {
     private MethodNames() {}
 
     /** Returns the default name of a lock or operation: the simple class name and the method name, joined by a dot. */
-    static String name(Method method) {
+    static String defaultName(Method method) {
         return ClassUtils.getUserClass(method.getDeclaringClass()).getSimpleName() + "." + method.getName();
     }
 

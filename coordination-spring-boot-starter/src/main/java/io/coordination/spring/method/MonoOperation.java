@@ -43,7 +43,7 @@ record MonoOperation(OperationMethod method) implements MethodCall {
                         Context.of(subscriberContext));
         context.onCancel(() -> {
             subscription.dispose();
-            completion.completeExceptionally(SubscriptionOperation.cancellation(context));
+            completion.completeExceptionally(SubscriptionOperation.cancellationCause(context));
         });
         return completion;
     }

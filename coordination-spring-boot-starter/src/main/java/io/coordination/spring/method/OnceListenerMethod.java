@@ -34,7 +34,7 @@ record OnceListenerMethod(ListenerMethod listener, @Nullable CallExpression key)
 
         @Override
         public @Nullable Object[] getArguments() {
-            return listener.parameters.arguments(message);
+            return listener.parameters.resolveArguments(message);
         }
 
         @Override

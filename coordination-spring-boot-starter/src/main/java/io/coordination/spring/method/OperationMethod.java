@@ -64,10 +64,10 @@ record OperationMethod(
             operation = operation.withKey(key.text(call));
         }
         if (lock != null) {
-            operation = operation.withLocks(lock.locksOf(call));
+            operation = operation.withLocks(lock.resolveLocks(call));
         }
         if (durable != null) {
-            operation = durable.of(operation, call);
+            operation = durable.makeDurable(operation, call);
         }
         if (rollback != null) {
             operation = operation.withRollback(context ->
@@ -91,7 +91,8 @@ record OperationMethod(
         }
         List<Dependency> result = new ArrayList<>();
         if (idValue != null) {
-            declaration.dependsOn()
+            declaration
+                    .dependsOn()
                     .forEach(dependency -> result.add(Dependency.onSuccessOf(dependency + SEPARATOR + idValue)));
         }
         dependencyIdExpressions.forEach(expression ->
@@ -152,19 +153,29 @@ record OperationMethod(
         DurableMethod durable = durableMethods.read(annotation, name, rollback, lock, attributes);
         var declaration = new OperationGraph.Declaration(name, hasId, dependencyNames);
         return new OperationMethod(
-                method, declaration, id, key, dependencyIdExpressions, rollback, durable, options, result, lock, executor);
+                method,
+                declaration,
+                id,
+                key,
+                dependencyIdExpressions,
+                rollback,
+                durable,
+                options,
+                result,
+                lock,
+                executor);
     }
 
     private static String name(AtomicOperation annotation, AnnotationAttributes attributes) {
         attributes.checkName(annotation.name());
         String name = annotation.name().isEmpty()
-                ? MethodNames.name(attributes.method())
+                ? MethodNames.defaultName(attributes.method())
                 : attributes.text("name", annotation.name());
         if (!attributes.problems().isEmpty()) {
             return annotation.name();
         }
         // Validates the operation name
-        attributes.create("", () -> Operation.of(name, context -> name));
+        attributes.tryCreate("", () -> Operation.of(name, context -> name));
         return name;
     }
 

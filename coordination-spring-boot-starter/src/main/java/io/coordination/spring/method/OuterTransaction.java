@@ -24,7 +24,7 @@ final class OuterTransaction {
     private final CompletableFuture<@Nullable Void> completion = new CompletableFuture<>();
 
     OuterTransaction(ContextView context) {
-        this.enclosingLeases = LeaseContext.held(context);
+        this.enclosingLeases = LeaseContext.getHeldLeases(context);
         this.transactionLeases = HAS_TRANSACTIONS ? TransactionBoundLeases.of(context) : null;
     }
 

@@ -42,7 +42,8 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
      * Implements {@link InfrastructureProxy} so that a transaction's connection is bound to the original factory, where
      * the application looks it up.
      */
-    private static final class CommitCheckingConnectionFactory extends DelegatingConnectionFactory implements InfrastructureProxy {
+    private static final class CommitCheckingConnectionFactory extends DelegatingConnectionFactory
+            implements InfrastructureProxy {
 
         CommitCheckingConnectionFactory(ConnectionFactory target) {
             super(target);
@@ -60,13 +61,15 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
                 List<Lease> leases = enclosingLeases(context);
                 return leases.isEmpty()
                         ? super.create()
-                        : super.create().map(connection -> new CommitCheckingHandler(connection, leases, context).proxy());
+                        : super.create()
+                                .map(connection -> new CommitCheckingHandler(connection, leases, context).proxy());
             });
         }
 
         /** Includes a lease that the application has put into the context itself. */
         private static List<Lease> enclosingLeases(ContextView context) {
-            List<Lease> leases = new ArrayList<>(LeaseContext.held(context).values());
+            List<Lease> leases =
+                    new ArrayList<>(LeaseContext.getHeldLeases(context).values());
             context.<Lease>getOrEmpty(Lease.class).ifPresent(leases::add);
             TransactionBoundLeases transactionLeases = TransactionBoundLeases.of(context);
             if (transactionLeases != null) {

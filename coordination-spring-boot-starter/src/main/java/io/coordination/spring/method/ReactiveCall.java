@@ -17,19 +17,19 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
     public Object run(MethodInvocation invocation) {
         ProxyMethodInvocation call = (ProxyMethodInvocation) ((ProxyMethodInvocation) invocation).invocableClone();
         Flux<Object> values = Flux.deferContextual(context -> values(call, context));
-        return method.result() == ReturnType.MONO ? values.singleOrEmpty() : values;
+        return method.returnType() == ReturnType.MONO ? values.singleOrEmpty() : values;
     }
 
     private Flux<Object> values(ProxyMethodInvocation call, ContextView context) {
         SubscriptionLease lease = new SubscriptionLease();
         Mono<Lease> acquisition = lease.acquire(
-                        method.locksOf(call), method.locks().get(), context)
+                        method.resolveLocks(call), method.lockManager().get(), context)
                 .onErrorResume(
                         LockNotAcquiredException.class,
                         notAcquired -> method.shouldSkip(notAcquired, call) ? Mono.empty() : Mono.error(notAcquired));
         return Flux.usingWhen(
                         acquisition,
-                        heldLease -> body(call, heldLease, LeaseContext.with(Context.of(context), heldLease)),
+                        heldLease -> body(call, heldLease, LeaseContext.withLease(Context.of(context), heldLease)),
                         heldLease -> lease.release(),
                         (heldLease, failure) -> lease.release(),
                         heldLease -> lease.release())
@@ -43,14 +43,14 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
             body = body.takeUntilOther(Mono.create(sink -> lease.onLost(loss -> sink.success())));
         }
         // Check before the release, because Reactor wraps failures during cleanup
-        return body.doOnComplete(() -> LostLease.throwIfLost(lease))
+        return body.doOnComplete(() -> LostLeases.throwIfLost(lease))
                 .doOnError(failure -> addLossAsSuppressed(lease, failure))
-                .doOnCancel(() -> LeaseContext.cancel(lockedContext))
+                .doOnCancel(() -> LeaseContext.markCancelled(lockedContext))
                 .contextWrite(lockedContext);
     }
 
     private static void addLossAsSuppressed(Lease lease, Throwable failure) {
-        LeaseLostException lost = LostLease.exceptionOf(lease);
+        LeaseLostException lost = LostLeases.findLossException(lease);
         if (lost != null && !(failure instanceof LeaseLostException)) {
             failure.addSuppressed(lost);
         }

@@ -28,7 +28,7 @@ record ReactiveJob(JobMethod job, MethodCall inner) implements MethodCall {
             ScheduledCall call = context.getOrDefault(ScheduledCall.class, null);
             return call != null && call.enter(invocation) ? runAttempt(call, locked) : locked;
         });
-        return job.locked().result() == ReturnType.MONO ? values.singleOrEmpty() : values;
+        return job.locked().returnType() == ReturnType.MONO ? values.singleOrEmpty() : values;
     }
 
     /** Finishes the attempt before outer advice, which may retry it, is notified of termination. */

@@ -73,7 +73,7 @@ enum ReturnType {
 
     /** Returns the result of a skipped call. A Mono or Flux is skipped on subscription. */
     @Nullable
-    Object skipped() {
+    Object skippedResult() {
         return switch (this) {
             case OPTIONAL -> Optional.empty();
             case STAGE_OF_NOTHING -> CompletableFuture.completedFuture(null);

@@ -32,7 +32,8 @@ final class SubscriptionLease {
                 .doOnError(failure -> outer.leave());
     }
 
-    private Mono<Lease> request(LockSet requestedLocks, DistributedLockManager lockManager, Map<Resource, Lease> heldLeases) {
+    private Mono<Lease> request(
+            LockSet requestedLocks, DistributedLockManager lockManager, Map<Resource, Lease> heldLeases) {
         return Mono.create(sink -> {
             CompletableFuture<Lease> pending = LockSets.acquireAsync(lockManager, requestedLocks, heldLeases);
             sink.onCancel(() -> pending.cancel(false));

@@ -82,7 +82,7 @@ final class SubscriptionOperation {
                 dispatch(operation, outerOperation, Map.of());
             } else {
                 CompletableFuture<Void> unusedEnd = transaction
-                        .enter(() -> lock.locksOf(call.invocation()))
+                        .enter(() -> lock.resolveLocks(call.invocation()))
                         .thenAccept(reentrantLeases -> dispatch(operation, outerOperation, reentrantLeases));
             }
         } catch (RuntimeException failure) {
@@ -150,15 +150,17 @@ final class SubscriptionOperation {
             return operationContext;
         }
         transaction.retain(lease);
-        Context locked = LeaseContext.with(operationContext, lease);
-        operation.onCancel(() -> LeaseContext.cancel(locked));
+        Context locked = LeaseContext.withLease(operationContext, lease);
+        operation.onCancel(() -> LeaseContext.markCancelled(locked));
         return locked;
     }
 
     /** Returns the exception with which canceled work terminates. */
-    static Throwable cancellation(OperationContext operation) {
+    static Throwable cancellationCause(OperationContext operation) {
         Throwable cancellationCause = operation.cancellation();
-        return cancellationCause == null ? new CancellationException("The subscription was cancelled.") : cancellationCause;
+        return cancellationCause == null
+                ? new CancellationException("The subscription was cancelled.")
+                : cancellationCause;
     }
 
     /** Returns the held leases that cover resources of this call. */
@@ -166,7 +168,7 @@ final class SubscriptionOperation {
         LockedMethod lock = method.lock();
         return lock == null || heldLeases.isEmpty()
                 ? List.of()
-                : lock.locksOf(call.invocation()).resources().stream()
+                : lock.resolveLocks(call.invocation()).resources().stream()
                         .map(heldLeases::get)
                         .filter(Objects::nonNull)
                         .toList();
@@ -205,7 +207,8 @@ final class SubscriptionOperation {
     }
 
     private OperationHandle<@Nullable Object> start(
-            @Nullable OperationContext outerOperation, Operation<@Nullable Object> operation) throws InterruptedException {
+            @Nullable OperationContext outerOperation, Operation<@Nullable Object> operation)
+            throws InterruptedException {
         AtomicOperationExecutor executor = method.executor().get();
         if (outerOperation == null) {
             return executor.start(operation);

@@ -31,7 +31,7 @@ private class ThreadAttachment(context: Context) :
     companion object Key : CoroutineContext.Key<ThreadAttachment>
 
     /** The innermost lease comes last, so that it becomes the current lease. */
-    private val leases = context.find<Lease>()?.let { LeaseContext.held(context).values - it + it }.orEmpty()
+    private val leases = context.find<Lease>()?.let { LeaseContext.getHeldLeases(context).values - it + it }.orEmpty()
     private val operation = context.find<OperationContext>()
     private val call = context.find<ScheduledCall>()
     private val tick = context.find<JobTick>()

@@ -43,7 +43,7 @@ final class ThreadBoundTransaction implements RunningTransaction {
 
         @Override
         public void beforeCommit(boolean readOnly) {
-            LostLease.throwIfLost(lease);
+            LostLeases.throwIfLost(lease);
         }
 
         @Override

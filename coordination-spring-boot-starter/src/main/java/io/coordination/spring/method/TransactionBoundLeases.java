@@ -80,7 +80,8 @@ final class TransactionBoundLeases {
         if (earlierCalls.isDone()) {
             return CompletableFuture.completedFuture(withRetainedLeases(enclosing, resources));
         }
-        return earlierCalls.thenApply(ended -> withRetainedLeases(enclosing, resources))
+        return earlierCalls
+                .thenApply(ended -> withRetainedLeases(enclosing, resources))
                 .completeOnTimeout(enclosing, requested.waitAtMost().toNanos(), TimeUnit.NANOSECONDS)
                 // Switch threads, or a long queue of calls that complete immediately would overflow the stack
                 .thenApplyAsync(reentrantLeases -> reentrantLeases, Schedulers.boundedElastic()::schedule);
@@ -164,7 +165,7 @@ final class TransactionBoundLeases {
 
         @Override
         public Mono<Void> beforeCommit(boolean readOnly) {
-            return Mono.fromRunnable(() -> leases.values().forEach(LostLease::throwIfLost));
+            return Mono.fromRunnable(() -> leases.values().forEach(LostLeases::throwIfLost));
         }
 
         /** Closes all leases before waiting for the store, so that the releases are batched into one call. */

@@ -85,8 +85,7 @@ public final class BacklogMeters implements SmartLifecycle {
     private void update(List<ListenerBacklog> backlogs, MeterRegistry registry) {
         Map<ListenerKey, BacklogStats> stats = new HashMap<>();
         for (ListenerBacklog backlog : backlogs) {
-            ListenerKey key =
-                    stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.from(backlog) : ListenerKey.OTHER;
+            ListenerKey key = stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.from(backlog) : ListenerKey.OTHER;
             stats.merge(key, BacklogStats.from(backlog), BacklogStats::plus);
         }
         updateLock.lock();
@@ -171,7 +170,8 @@ public final class BacklogMeters implements SmartLifecycle {
             }
             // Every instance polls, so back off after a slow query to leave the database time for other work
             long endNanos = time.nanos();
-            long pause = Math.min(MAX_PAUSE_NANOS, Math.max(MIN_PAUSE_NANOS, PAUSE_TO_QUERY_TIME_RATIO * (endNanos - startNanos)));
+            long pause = Math.min(
+                    MAX_PAUSE_NANOS, Math.max(MIN_PAUSE_NANOS, PAUSE_TO_QUERY_TIME_RATIO * (endNanos - startNanos)));
             Scheduler.Scheduled unused = scheduler.at(endNanos + pause, () -> executor.execute(this::poll));
         }
     }
@@ -186,14 +186,14 @@ public final class BacklogMeters implements SmartLifecycle {
          * Creates the key for a backlog. An empty listener name becomes "(none)", because Prometheus treats an empty
          * label as missing.
          */
-        static ListenerKey.from(ListenerBacklog backlog) {
+        static ListenerKey from(ListenerBacklog backlog) {
             return new ListenerKey(backlog.topic(), backlog.listener().isEmpty() ? "(none)" : backlog.listener());
         }
     }
 
     private record BacklogStats(long messages, long ageNanos, long deadLetters) {
 
-        static BacklogStats.from(ListenerBacklog backlog) {
+        static BacklogStats from(ListenerBacklog backlog) {
             return new BacklogStats(backlog.messages(), backlog.oldest().toNanos(), backlog.deadLetters());
         }
 

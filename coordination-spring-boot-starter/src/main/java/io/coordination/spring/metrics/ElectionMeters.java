@@ -43,7 +43,8 @@ public final class ElectionMeters implements ElectionObserver {
     public void ended(String group, ElectionOutcome outcome, Duration duration) {
         Meters boundMeters = meters;
         if (boundMeters != null) {
-            boundMeters.with("group", group)
+            boundMeters
+                    .with("group", group)
                     .with("outcome", Meters.toKebabCase(outcome))
                     .timer("held", "Elections held by this instance")
                     .record(duration);

@@ -64,7 +64,8 @@ public final class MessageGauges {
     }
 
     /** Registers the gauge for messages that the matching instances have not handled. */
-    static Gauge registerBehindGauge(Meters meters, CrossInstanceSynchronizer synchronizer, Predicate<String> nodeIdFilter) {
+    static Gauge registerBehindGauge(
+            Meters meters, CrossInstanceSynchronizer synchronizer, Predicate<String> nodeIdFilter) {
         return meters.gauge(
                 "behind",
                 "Messages from this instance that another instance has not handled",

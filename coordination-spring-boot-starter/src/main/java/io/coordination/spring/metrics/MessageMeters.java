@@ -43,7 +43,8 @@ public final class MessageMeters implements MessageObserver {
         Meters meters = new Meters(target, PREFIX);
         byTopic.bindTo(meters);
         bySubscriber.bindTo(meters);
-        dropped = createCountersByReason(DropReason.class, meters, "dropped", "Messages that were received and dropped");
+        dropped =
+                createCountersByReason(DropReason.class, meters, "dropped", "Messages that were received and dropped");
         repaired = meters.counter("repaired", "Missing messages that were received after being requested");
         skipped = meters.counter("skipped", "Messages that were not delivered to subscribers");
     }

@@ -105,11 +105,23 @@ public final class MetersBinding implements SmartInitializingSingleton {
             }
             String framesDescription = "Browser frames exchanged between this instance and other instances";
             meters.with("outcome", "sent")
-                    .counter("frames", framesDescription, broker, bean -> bean.counts().sent());
+                    .counter(
+                            "frames",
+                            framesDescription,
+                            broker,
+                            bean -> bean.counts().sent());
             meters.with("outcome", "received")
-                    .counter("frames", framesDescription, broker, bean -> bean.counts().received());
+                    .counter(
+                            "frames",
+                            framesDescription,
+                            broker,
+                            bean -> bean.counts().received());
             meters.with("outcome", "dropped")
-                    .counter("frames", framesDescription, broker, bean -> bean.counts().dropped());
+                    .counter(
+                            "frames",
+                            framesDescription,
+                            broker,
+                            bean -> bean.counts().dropped());
             meters.counter(
                     "subscriptions.refused",
                     "Subscriptions that were not propagated to other instances",

@@ -33,12 +33,15 @@ public final class OperationGauges {
                     source -> source.queued().getOrDefault(priority, 0));
         }
         registerGauge(meters, "waiting", "Operations waiting for their dependencies", OperationCounts::waiting);
-        registerGauge(meters, "queue.remaining", "Remaining capacity of the operation queue", OperationCounts::remaining);
+        registerGauge(
+                meters, "queue.remaining", "Remaining capacity of the operation queue", OperationCounts::remaining);
         registerGauge(meters, "running", "Operations currently running", OperationCounts::running);
-        registerGauge(meters, "abandoned", "Cancelled operations whose body is still running", OperationCounts::abandoned);
+        registerGauge(
+                meters, "abandoned", "Cancelled operations whose body is still running", OperationCounts::abandoned);
     }
 
-    private void registerGauge(Meters meters, String meterName, String description, ToIntFunction<OperationCounts> count) {
+    private void registerGauge(
+            Meters meters, String meterName, String description, ToIntFunction<OperationCounts> count) {
         meters.gauge(meterName, description, executor, source -> count.applyAsInt(source.counts()));
     }
 }

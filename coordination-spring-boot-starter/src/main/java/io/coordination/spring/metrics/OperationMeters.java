@@ -61,7 +61,9 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
         waitTimers = register(
                 EnumSet.allOf(Priority.class),
                 priority -> meters.with(OperationTags.PRIORITY, OperationTags.of(priority))
-                        .timer("operation.wait", "Time from the submission of an operation until it gets an execution slot"));
+                        .timer(
+                                "operation.wait",
+                                "Time from the submission of an operation until it gets an execution slot"));
         // An evicted operation had been accepted, so it counts as unstarted
         rejected = register(
                 EnumSet.complementOf(EnumSet.of(Reason.EVICTED)),

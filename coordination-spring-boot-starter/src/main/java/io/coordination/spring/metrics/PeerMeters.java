@@ -100,7 +100,10 @@ public final class PeerMeters {
     /** Registers a gauge for the maximum round-trip time to the matching instances. */
     static Gauge registerRoundTripGauge(Meters meters, PeerChannel channel, Predicate<String> nodeIdFilter) {
         return meters.timeGauge(
-                "round.trip", "Round-trip time of the last ping", channel, source -> maxRoundTrip(source, nodeIdFilter));
+                "round.trip",
+                "Round-trip time of the last ping",
+                channel,
+                source -> maxRoundTrip(source, nodeIdFilter));
     }
 
     private static double maxRoundTrip(PeerChannel channel, Predicate<String> nodeIdFilter) {

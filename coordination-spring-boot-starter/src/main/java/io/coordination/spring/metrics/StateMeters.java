@@ -69,8 +69,8 @@ public final class StateMeters implements StateObserver {
         if (!current.isNoop()) {
             Context context = new Context();
             Observation observation = Observation.createNotStarted(TIMER, () -> context, current)
-                    .contextualName(
-                            "state of " + machines.toTagValue(manager.definition().name()))
+                    .contextualName("state of "
+                            + machines.toTagValue(manager.definition().name()))
                     .start();
             context.scope = observation.openScope();
         }

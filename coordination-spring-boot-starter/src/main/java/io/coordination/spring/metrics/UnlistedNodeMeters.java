@@ -99,7 +99,8 @@ public final class UnlistedNodeMeters {
         private List<Gauge> register(String tag) {
             Predicate<String> nodeIdFilter = node -> tags.isTagOf(tag, node);
             Meters peerMeters = new Meters(registry, PeerMeters.PREFIX).with("node", tag);
-            List<Gauge> gauges = new ArrayList<>(List.of(PeerMeters.registerRoundTripGauge(peerMeters, channel, nodeIdFilter)));
+            List<Gauge> gauges =
+                    new ArrayList<>(List.of(PeerMeters.registerRoundTripGauge(peerMeters, channel, nodeIdFilter)));
             if (synchronizer != null) {
                 gauges.add(MessageGauges.registerBehindGauge(
                         new Meters(registry, MessageMeters.PREFIX).with("node", tag), synchronizer, nodeIdFilter));

@@ -75,13 +75,17 @@ record Actions(
                         .outcome();
             case Action.RETRY_IN_MEMORY_ROLLBACK -> retryRollback(Long.parseLong(action.target()));
             case Action.RETRY_ROLLBACK ->
-                stuck == null ? UNKNOWN_ACTION : stuck.retry(action.target(), operator).outcome();
+                stuck == null
+                        ? UNKNOWN_ACTION
+                        : stuck.retry(action.target(), operator).outcome();
             case Action.RESOLVE ->
                 stuck == null
                         ? UNKNOWN_ACTION
                         : stuck.resolve(action.target(), operator).outcome();
             case Action.RUN_JOB ->
-                jobs == null ? UNKNOWN_ACTION : jobs.run(action.target(), operator).outcome();
+                jobs == null
+                        ? UNKNOWN_ACTION
+                        : jobs.run(action.target(), operator).outcome();
             default -> durable == null ? UNKNOWN_ACTION : runDurable(action, durable, operator);
         };
     }

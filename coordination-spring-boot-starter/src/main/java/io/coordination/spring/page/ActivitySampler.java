@@ -139,7 +139,9 @@ public final class ActivitySampler implements SmartLifecycle {
         Map<String, Long> stored = storedBacklogs;
         Gauges gauges = new Gauges(
                 counters.waiters(),
-                executors.stream().mapToLong(operations -> queued(operations.counts())).sum(),
+                executors.stream()
+                        .mapToLong(operations -> queued(operations.counts()))
+                        .sum(),
                 synchronizers.stream()
                         .mapToLong(synchronizer -> backlog(synchronizer.status(), stored))
                         .sum(),

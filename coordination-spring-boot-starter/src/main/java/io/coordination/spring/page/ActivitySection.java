@@ -61,7 +61,10 @@ final class ActivitySection {
     }
 
     Charts charts() {
-        int length = activities.stream().mapToInt(activity -> activity.steps().size()).max().orElse(0);
+        int length = activities.stream()
+                .mapToInt(activity -> activity.steps().size())
+                .max()
+                .orElse(0);
         List<Point> points = new ArrayList<>();
         for (int age = Math.min(length, Activity.STEPS) - 1; age >= 0; age--) {
             points.add(point(age));
@@ -97,7 +100,8 @@ final class ActivitySection {
                 .toList();
         return Contention.top(waits, MAX_CONTENDED).stream()
                 .map(lock -> new ContendedLock(
-                        (lock.name() + " " + (lock.key() == null ? "(other keys)" : settings.display(lock.key()))).strip(),
+                        (lock.name() + " " + (lock.key() == null ? "(other keys)" : settings.display(lock.key())))
+                                .strip(),
                         lock.waits(),
                         lock.failed(),
                         millis(lock.totalMicros()),

@@ -166,7 +166,9 @@ final class InstanceRequests {
 
     private void reply(ProcessId to, long number, Request request) {
         byte[] bytes = write(handle(request, MAX_ROWS));
-        for (int maxRows = MAX_ROWS / 2; bytes.length > MAX_BYTES && maxRows > 0 && request.action() == null; maxRows /= 2) {
+        for (int maxRows = MAX_ROWS / 2;
+                bytes.length > MAX_BYTES && maxRows > 0 && request.action() == null;
+                maxRows /= 2) {
             bytes = write(handle(request, maxRows));
         }
         boolean unused = transmit(to.nodeId(), number, 1, bytes);

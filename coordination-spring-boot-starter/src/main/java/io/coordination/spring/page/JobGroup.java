@@ -23,7 +23,8 @@ record JobGroup(List<Snapshot> snapshots, @Nullable JobsReport report) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Queries one instance of each group, preferring {@code self}. Blocks for at most 3 s. */
-    static List<JobGroup> query(InstanceRequests instances, Collection<Snapshot> allSnapshots, String self, String jobWithHistory) {
+    static List<JobGroup> query(
+            InstanceRequests instances, Collection<Snapshot> allSnapshots, String self, String jobWithHistory) {
         Collection<List<Snapshot>> groups = allSnapshots.stream()
                 .filter(snapshot -> snapshot.jobGroup() != null)
                 .sorted(Comparator.comparing(snapshot -> !snapshot.node().equals(self)))

@@ -59,9 +59,13 @@ final class JobSection {
     }
 
     private static Row row(List<ReportedJob> reports) {
-        JobRow job = reports.stream().min(ReportedJob.MOST_RELEVANT_FIRST).orElseThrow().job();
-        List<Snapshot> owners =
-                reports.stream().flatMap(reported -> reported.snapshots().stream()).toList();
+        JobRow job = reports.stream()
+                .min(ReportedJob.MOST_RELEVANT_FIRST)
+                .orElseThrow()
+                .job();
+        List<Snapshot> owners = reports.stream()
+                .flatMap(reported -> reported.snapshots().stream())
+                .toList();
         return new Row(
                 job,
                 PageText.instances(owners.stream().map(Snapshot::node).sorted().toList()),

@@ -56,8 +56,8 @@ record LockReader(
     List<Permits> readPermits(List<PermitStatus> candidates, Request request, int maxRows) {
         return candidates.stream()
                 .filter(status -> matches(status.lock(), request.search()))
-                .map(status ->
-                        new Permits(status.lock().name(), status.lock().key(), status.limit(), status.held(), status.waiting()))
+                .map(status -> new Permits(
+                        status.lock().name(), status.lock().key(), status.limit(), status.held(), status.waiting()))
                 .sorted(Permits.BUSIEST_FIRST)
                 .limit(maxRows)
                 .toList();
@@ -93,7 +93,8 @@ record LockReader(
                 lock.held() == null ? null : lock.held().token().toString(),
                 lock.held() != null ? node : lock.heldElsewhere(),
                 lock.waiting(),
-                acquisitions.stream().filter(acquisition -> !acquisition.holds())
+                acquisitions.stream()
+                        .filter(acquisition -> !acquisition.holds())
                         .limit(lock.waiting())
                         .map(acquisition -> party(acquisition, null))
                         .toList(),
@@ -102,7 +103,8 @@ record LockReader(
 
     private Party party(Acquisition acquisition, @Nullable Thread inspectedThread) {
         Thread thread = acquisition.thread();
-        StackTraceElement[] frames = inspectedThread == null ? new StackTraceElement[0] : inspectedThread.getStackTrace();
+        StackTraceElement[] frames =
+                inspectedThread == null ? new StackTraceElement[0] : inspectedThread.getStackTrace();
         return new Party(
                 node,
                 acquisition.holder().thread(),

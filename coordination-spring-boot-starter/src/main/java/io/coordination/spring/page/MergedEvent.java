@@ -21,8 +21,10 @@ record MergedEvent(SortedSet<String> nodes, long millis, String text) {
     static List<MergedEvent> merge(List<Event> events, int limit) {
         List<MergedEvent> merged = new ArrayList<>();
         for (Event event : events) {
-            MergedEvent existing =
-                    merged.stream().filter(candidate -> candidate.matches(event)).findFirst().orElse(null);
+            MergedEvent existing = merged.stream()
+                    .filter(candidate -> candidate.matches(event))
+                    .findFirst()
+                    .orElse(null);
             if (existing != null) {
                 existing.nodes.add(event.node());
             } else if (merged.size() < limit) {

@@ -78,8 +78,9 @@ record Overview(
         Collection<Snapshot> allSnapshots = snapshots.values();
         Set<String> knownNodes = new TreeSet<>(nodes);
         flatten(allSnapshots, Snapshot::links).forEach(link -> knownNodes.add(link.node()));
-        List<Problem> unreachable =
-                knownNodes.stream().flatMap(node -> unreachable(node, snapshots)).toList();
+        List<Problem> unreachable = knownNodes.stream()
+                .flatMap(node -> unreachable(node, snapshots))
+                .toList();
         Set<String> reportedIds = unreachable.stream().map(Problem::id).collect(Collectors.toCollection(HashSet::new));
         List<Event> events = flatten(allSnapshots, Snapshot::timeline)
                 .sorted(Comparator.comparingLong(Event::millis))
@@ -92,12 +93,15 @@ record Overview(
                                 graph.problems().stream(),
                                 Stream.ofNullable(journal).flatMap(JournalSection::problems),
                                 durable.problems(),
-                                flatten(allSnapshots, Snapshot::problems).filter(problem -> reportedIds.add(problem.id())),
+                                flatten(allSnapshots, Snapshot::problems)
+                                        .filter(problem -> reportedIds.add(problem.id())),
                                 jobs.problems())
                         .flatMap(problems -> problems)
                         .limit(MAX_ROWS)
                         .toList(),
-                knownNodes.stream().map(node -> instance(node, snapshots.get(node))).toList(),
+                knownNodes.stream()
+                        .map(node -> instance(node, snapshots.get(node)))
+                        .toList(),
                 graph.rows(MAX_ROWS),
                 permits(allSnapshots, settings),
                 flatten(allSnapshots, Snapshot::leaders).toList(),
@@ -119,7 +123,9 @@ record Overview(
     }
 
     private static List<Snapshot.Permits> permits(Collection<Snapshot> allSnapshots, PageSettings settings) {
-        return flatten(allSnapshots, snapshot -> Objects.requireNonNullElse(snapshot.permits(), List.<Snapshot.Permits>of()))
+        return flatten(
+                        allSnapshots,
+                        snapshot -> Objects.requireNonNullElse(snapshot.permits(), List.<Snapshot.Permits>of()))
                 .collect(Collectors.toMap(
                         lock -> List.of(lock.name(), lock.key()), lock -> lock, Snapshot.Permits::plus))
                 .values()

@@ -62,7 +62,13 @@ record Snapshot(
                 deadLetters,
                 timeline,
                 problems.stream()
-                        .map(problem -> new Problem(problem.id, problem.sentence, problem.remedy, problem.details, null, problem.alternative))
+                        .map(problem -> new Problem(
+                                problem.id,
+                                problem.sentence,
+                                problem.remedy,
+                                problem.details,
+                                null,
+                                problem.alternative))
                         .toList(),
                 recovered,
                 jobGroup,

@@ -80,15 +80,23 @@ record SnapshotReader(
                         .toList(),
                 beansOfType(AtomicStateManager.class)
                         .limit(maxRows)
-                        .map(manager -> new Snapshot.State(node, manager.name(), String.valueOf(manager.state()), manager.version()))
+                        .map(manager -> new Snapshot.State(
+                                node, manager.name(), String.valueOf(manager.state()), manager.version()))
                         .toList(),
                 letters.stream()
                         .skip(Math.max(0, letters.size() - maxRows))
                         .map(letter -> new Letter(
-                                node, letter.subscriber(), letter.topic(), letter.id().toString(), settings.display(letter.cause())))
+                                node,
+                                letter.subscriber(),
+                                letter.topic(),
+                                letter.id().toString(),
+                                settings.display(letter.cause())))
                         .toList(),
                 timeline.latest(node, maxRows),
-                Stream.of(diagnosis.findings(totals).stream().map(this::problem), deadLetterProblems(letters), rollbackProblems())
+                Stream.of(
+                                diagnosis.findings(totals).stream().map(this::problem),
+                                deadLetterProblems(letters),
+                                rollbackProblems())
                         .flatMap(problems -> problems)
                         .limit(maxRows)
                         .toList(),
@@ -161,13 +169,15 @@ record SnapshotReader(
     private static List<LockStatus> withoutPermitWaiters(List<LockStatus> statuses, List<PermitStatus> permits) {
         Set<Resource> permitLocks = permits.stream().map(PermitStatus::lock).collect(Collectors.toSet());
         return statuses.stream()
-                .map(lock ->
-                        permitLocks.contains(lock.resource()) ? new LockStatus(lock.resource(), lock.held(), 0, null) : lock)
+                .map(lock -> permitLocks.contains(lock.resource())
+                        ? new LockStatus(lock.resource(), lock.held(), 0, null)
+                        : lock)
                 .filter(lock -> lock.held() != null || lock.waiting() > 0)
                 .toList();
     }
 
-    private Stream<Problem> deadLetterProblems(List<DeadLetter> allLetters) { return allLetters.stream()
+    private Stream<Problem> deadLetterProblems(List<DeadLetter> allLetters) {
+        return allLetters.stream()
                 .collect(Collectors.groupingBy(DeadLetter::subscriber, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -176,7 +186,8 @@ record SnapshotReader(
                     Map<String, String> details = new LinkedHashMap<>();
                     details.put("Last message", last.id() + ", after " + last.attempts() + " attempts");
                     details.put(
-                            "Payload", settings.display(new String(last.payload().bytes(), StandardCharsets.UTF_8)));
+                            "Payload",
+                            settings.display(new String(last.payload().bytes(), StandardCharsets.UTF_8)));
                     details.put(
                             "Stack",
                             String.join("\n", PageText.stack(last.cause().getStackTrace())));
@@ -200,8 +211,8 @@ record SnapshotReader(
             Throwable failure = Objects.requireNonNull(report.failure());
             return new Problem(
                     "rollback " + node + number,
-                    "The rollback of " + PageText.operation(report.name(), settings.display(report.id())) + " failed on "
-                            + node + ": " + settings.display(failure),
+                    "The rollback of " + PageText.operation(report.name(), settings.display(report.id()))
+                            + " failed on " + node + ": " + settings.display(failure),
                     "Fix the cause. The work of the operation still has to be undone.",
                     Map.of("Stack", String.join("\n", PageText.stack(failure.getStackTrace()))),
                     report.again() == null ? null : Action.of(Action.RETRY_IN_MEMORY_ROLLBACK, node, number, token),

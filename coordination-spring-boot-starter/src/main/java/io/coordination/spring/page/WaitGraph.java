@@ -69,7 +69,8 @@ final class WaitGraph {
                 held.token(),
                 held.heldBy(),
                 first.waiting() + second.waiting(),
-                Stream.concat(first.waiters().stream(), second.waiters().stream()).toList(),
+                Stream.concat(first.waiters().stream(), second.waiters().stream())
+                        .toList(),
                 Stream.concat(first.history().stream(), second.history().stream())
                         .sorted(Comparator.reverseOrder())
                         .toList());
@@ -149,7 +150,9 @@ final class WaitGraph {
         Lock next = first;
         while (next != null && !path.contains(next)) {
             path.add(next);
-            next = next.holder() == null ? null : awaitedByThread.get(next.holder().id());
+            next = next.holder() == null
+                    ? null
+                    : awaitedByThread.get(next.holder().id());
         }
         return first.equals(next) ? path : List.of();
     }
@@ -220,8 +223,11 @@ final class WaitGraph {
     }
 
     private @Nullable Action releaseAction(Lock lock) {
-        Snapshot holderSnapshot = lock.holder() == null ? null : instances.get(lock.holder().node());
-        return holderSnapshot == null ? null : Action.of(Action.RELEASE, holderSnapshot.node(), id(lock), holderSnapshot.actionToken());
+        Snapshot holderSnapshot =
+                lock.holder() == null ? null : instances.get(lock.holder().node());
+        return holderSnapshot == null
+                ? null
+                : Action.of(Action.RELEASE, holderSnapshot.node(), id(lock), holderSnapshot.actionToken());
     }
 
     /** Returns an id for the lock, which does not contain the key if data is hidden. */

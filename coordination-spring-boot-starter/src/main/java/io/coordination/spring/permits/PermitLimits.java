@@ -83,8 +83,11 @@ public final class PermitLimits implements LockObserver, LockNameListener {
     @Override
     public void lockNamed(String name, int permits) {
         Integer knownPermits = localLimits.get(name);
-        if (knownPermits == null ? localLimits.size() < MAXIMUM_NAMES : knownPermits != permits && knownPermits != INCONSISTENT) {
-            localLimits.merge(name, permits, (previous, requested) -> previous.equals(requested) ? previous : INCONSISTENT);
+        if (knownPermits == null
+                ? localLimits.size() < MAXIMUM_NAMES
+                : knownPermits != permits && knownPermits != INCONSISTENT) {
+            localLimits.merge(
+                    name, permits, (previous, requested) -> previous.equals(requested) ? previous : INCONSISTENT);
             onLimitsChanged();
         }
     }

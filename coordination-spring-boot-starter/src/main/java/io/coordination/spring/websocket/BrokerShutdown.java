@@ -38,7 +38,8 @@ public final class BrokerShutdown {
         beans.getBeansOfType(SubProtocolWebSocketHandler.class, false, false).values().stream()
                 .filter(SubProtocolWebSocketHandler::isRunning)
                 .forEach(SubProtocolWebSocketHandler::stop);
-        if (!Polling.awaitCondition(newDeadline(), () -> findBusyExecutors(baseline).isEmpty())) {
+        if (!Polling.awaitCondition(
+                newDeadline(), () -> findBusyExecutors(baseline).isEmpty())) {
             log.warn(
                     "The executors {} are still busy {} s after the browser sessions were closed."
                             + " Frames that their tasks send later may not reach other instances."

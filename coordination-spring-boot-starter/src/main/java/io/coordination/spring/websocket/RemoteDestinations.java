@@ -26,12 +26,13 @@ final class RemoteDestinations {
     }
 
     void remove(ProcessId process, String destination) {
-        (matcher.isPattern(destination) ? patterns : exactDestinations).computeIfPresent(destination, (key, subscribers) -> {
-            List<ProcessId> remaining = subscribers.stream()
-                    .filter(subscriber -> !subscriber.equals(process))
-                    .toList();
-            return remaining.isEmpty() ? null : remaining;
-        });
+        (matcher.isPattern(destination) ? patterns : exactDestinations)
+                .computeIfPresent(destination, (key, subscribers) -> {
+                    List<ProcessId> remaining = subscribers.stream()
+                            .filter(subscriber -> !subscriber.equals(process))
+                            .toList();
+                    return remaining.isEmpty() ? null : remaining;
+                });
     }
 
     List<ProcessId> subscribersOf(String destination) {

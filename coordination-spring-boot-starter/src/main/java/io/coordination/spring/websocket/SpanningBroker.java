@@ -84,7 +84,11 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
 
     /** {@return the counts since startup} */
     public Counts counts() {
-        return new Counts(forwarder.sent.sum(), forwarder.received.sum(), forwarder.dropped.sum(), subscriptions.refusedCount.sum());
+        return new Counts(
+                forwarder.sent.sum(),
+                forwarder.received.sum(),
+                forwarder.dropped.sum(),
+                subscriptions.refusedCount.sum());
     }
 
     @Override

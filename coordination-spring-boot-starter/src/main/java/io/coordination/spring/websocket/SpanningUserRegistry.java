@@ -86,7 +86,8 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
     }
 
     void add(ProcessId owner, List<String> fact) {
-        remoteFactsByUser.computeIfAbsent(fact.get(0), name -> ConcurrentHashMap.newKeySet(2))
+        remoteFactsByUser
+                .computeIfAbsent(fact.get(0), name -> ConcurrentHashMap.newKeySet(2))
                 .add(new Fact(owner, fact));
     }
 
@@ -105,7 +106,9 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
 
     @Override
     public Set<SimpUser> getUsers() {
-        return Stream.concat(remoteFactsByUser.keySet().stream(), local.getUsers().stream().map(SimpUser::getName))
+        return Stream.concat(
+                        remoteFactsByUser.keySet().stream(),
+                        local.getUsers().stream().map(SimpUser::getName))
                 .map(this::getUser)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());

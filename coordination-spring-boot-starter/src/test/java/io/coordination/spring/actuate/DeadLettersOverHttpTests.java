@@ -39,7 +39,7 @@ class DeadLettersOverHttpTests {
     private CrossInstanceSynchronizer messages;
 
     @Autowired
-    private KeptDeadLetters letters;
+    private KeptDeadLetters deadLetters;
 
     @Autowired
     private MeterRegistry meters;
@@ -52,16 +52,17 @@ class DeadLettersOverHttpTests {
         messages.publish("sales", "A-1");
         MessageId second =
                 messages.publish("sales", "A-2").toCompletableFuture().join();
-        await().until(() -> letters.letters().size() == 2);
+        await().until(() -> deadLetters.letters().size() == 2);
         assertThat(meters.get("coordination.messages.dead.letters.kept").gauge().value())
                 .isEqualTo(2);
 
         assertThat(redeliver("""
                 {"subscriber": "books"}""").path("given").asInt()).isEqualTo(2);
-        await("both messages become dead letters again").until(() -> letters.letters().size() == 2);
+        await("both messages become dead letters again")
+                .until(() -> deadLetters.letters().size() == 2);
 
         application.booksOpen = true;
-        String id = letters.letters().get(1).id().toString();
+        String id = deadLetters.letters().get(1).id().toString();
         assertThat(id).isNotEqualTo(second.toString());
         assertThat(redeliver("""
                 {"subscriber": "books", "message": "%s"}""".formatted(id)).path("given").asInt()).isEqualTo(1);
@@ -70,7 +71,7 @@ class DeadLettersOverHttpTests {
                 {"subscriber": "books"}""").path("given").asInt()).isEqualTo(1);
         await().until(() -> application.booked.equals(List.of("A-2", "A-1")));
 
-        assertThat(letters.letters()).isEmpty();
+        assertThat(deadLetters.letters()).isEmpty();
         assertThat(application.seen).containsExactly("A-1", "A-2");
         assertThat(application.auditEvents)
                 .hasSize(3)

@@ -86,7 +86,8 @@ class DurableListenersOverHttpTests {
         assertThat(discard("subscriber=shipping&id=" + id)).isOne();
         String singleMessageRequest =
                 "{\"subscriber\": \"shipping\", \"message\": " + letters.get(1).path("message") + "}";
-        assertThat(post("deadletters", singleMessageRequest).path("given").asInt()).isOne();
+        assertThat(post("deadletters", singleMessageRequest).path("given").asInt())
+                .isOne();
         eventually(() -> assertThat(shipping.shipped).hasSize(1));
         eventually(() -> assertThat(page().path("storedDeadLetters")).hasSize(1));
         assertThat(runAction(page().at("/storedDeadLetters/0/actions/0"))).isEqualTo("1 dead letter was redelivered.");
@@ -150,7 +151,8 @@ class DurableListenersOverHttpTests {
             assertThat(row.path("oncePerApplication").asBoolean()).isTrue();
             assertThat(row.path("instances")).isEmpty();
             assertThat(problemMessages())
-                    .anyMatch(text -> text.startsWith("No running instance has the listener shipping of sales; 2 messages"))
+                    .anyMatch(text ->
+                            text.startsWith("No running instance has the listener shipping of sales; 2 messages"))
                     .anyMatch(text -> text.startsWith("returns has no registered listener; 1 message is waiting"));
             assertThat(meters().find("coordination.messages.backlog")
                             .tags("topic", "sales", "listener", "shipping")
@@ -172,7 +174,9 @@ class DurableListenersOverHttpTests {
                     .anyMatch(text -> text.startsWith("The retired listener shipping has stored dead letters"));
         });
         assertThat(auditedTypes()).containsExactly("LISTENER_RETIRED");
-        assertThat(post("deadletters", ALL_SHIPPING_DEAD_LETTERS).path("outcome").asString())
+        assertThat(post("deadletters", ALL_SHIPPING_DEAD_LETTERS)
+                        .path("outcome")
+                        .asString())
                 .contains("The others are kept", "has no listener");
         assertThat(discard("subscriber=shipping&all=true")).isOne();
     }
@@ -209,7 +213,8 @@ class DurableListenersOverHttpTests {
             JsonNode durable = get("coordination").path("durable");
             assertThat(durable.path("problem").asString()).startsWith("The database");
             assertThat(durable.path("listeners")).isNotEmpty();
-            assertThat(problemMessages()).contains("web cannot read the backlogs and dead letters of durable listeners.");
+            assertThat(problemMessages())
+                    .contains("web cannot read the backlogs and dead letters of durable listeners.");
             assertThat(gauge("dead.letters.kept")).isZero();
             statement.execute("set exclusive 0");
         }
@@ -229,7 +234,9 @@ class DurableListenersOverHttpTests {
             assertThat(page().path("problems").findValuesAsString("Failure")).containsExactly(failure);
         });
         assertThat(get("deadletters").toString()).isEqualTo("{\"problem\":\"" + failure + "\"}");
-        assertThat(post("deadletters", ALL_SHIPPING_DEAD_LETTERS).path("outcome").asString())
+        assertThat(post("deadletters", ALL_SHIPPING_DEAD_LETTERS)
+                        .path("outcome")
+                        .asString())
                 .endsWith(failure);
     }
 

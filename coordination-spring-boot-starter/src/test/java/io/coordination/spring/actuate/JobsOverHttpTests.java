@@ -140,7 +140,9 @@ class JobsOverHttpTests {
         ConfigurableApplicationContext web =
                 start("web", List.of(Invoices.class), "--coordination.jdbc.initialize-schema=never");
 
-        awaitPage(web, page -> assertThat(problemMessages(page)).containsExactly("The ticks of jobs are not shared by web."));
+        awaitPage(
+                web,
+                page -> assertThat(problemMessages(page)).containsExactly("The ticks of jobs are not shared by web."));
         JsonNode section = get(web, "coordination").path("scheduledJobs");
         assertThat(section.path("warning").asString()).contains("R__coordination_tables.sql");
         assertThat(section.path("jobs")).hasSize(1);
@@ -165,7 +167,8 @@ class JobsOverHttpTests {
     private static JsonNode awaitPage(ConfigurableApplicationContext instance, Consumer<JsonNode> condition) {
         AtomicReference<JsonNode> page = new AtomicReference<>();
         eventually(() -> {
-            page.set(get(instance, "coordinationpage?job=" + URLEncoder.encode(NAME_WITH_MARKUP, StandardCharsets.UTF_8)));
+            page.set(get(
+                    instance, "coordinationpage?job=" + URLEncoder.encode(NAME_WITH_MARKUP, StandardCharsets.UTF_8)));
             condition.accept(page.get());
         });
         return Objects.requireNonNull(page.get());

@@ -82,7 +82,8 @@ class StuckOperationsOverHttpTests {
             assertThat(get("coordination").at("/durableOperations/now/stuck").asInt())
                     .isOne();
             assertThat(problemMessages())
-                    .containsExactly("charge order-7 is stuck. The rollback of \"charge\" has failed:" + " java.lang.IllegalStateException: Bank error with secret details");
+                    .containsExactly("charge order-7 is stuck. The rollback of \"charge\" has failed:"
+                            + " java.lang.IllegalStateException: Bank error with secret details");
         });
         JsonNode row = get("coordination?name=charge").at("/durableOperations/stuck/0");
         assertThat(row.path("operationId").asString()).isEqualTo("order-7");

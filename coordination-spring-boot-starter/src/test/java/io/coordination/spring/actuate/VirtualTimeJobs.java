@@ -1,7 +1,7 @@
 package io.coordination.spring.actuate;
 
-import io.coordination.job.JobCallResult;
 import io.coordination.job.HoldLimits;
+import io.coordination.job.JobCallResult;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobSettings;
 import io.coordination.job.JobStore;

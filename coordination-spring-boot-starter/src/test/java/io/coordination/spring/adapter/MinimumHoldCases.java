@@ -37,7 +37,8 @@ public abstract class MinimumHoldCases {
     private static final LockOptions WITH_MINIMUM_HOLD = NO_WAIT.withMinimumHold(MINIMUM_HOLD);
     private static final Resource NEWSLETTER = Resource.named("newsletter");
     private static final Resource KEYED_LOCK = Resource.of("billing", "7");
-    private static final List<Resource> ACCOUNT_LOCKS = List.of(Resource.of("account", "a"), Resource.of("account", "b"));
+    private static final List<Resource> ACCOUNT_LOCKS =
+            List.of(Resource.of("account", "a"), Resource.of("account", "b"));
     private static final Resource EXPORTS = Resource.named("exports");
     private static final Resource HOLD_CHANGED_LOCK = Resource.named("changed");
     private static final Resource STILL_HELD_LOCK = Resource.named("in-progress");
@@ -84,8 +85,14 @@ public abstract class MinimumHoldCases {
                 .lock(new LockConfiguration(Instant.now(), SHEDLOCK.name(), Duration.ofMinutes(10), MINIMUM_HOLD))
                 .orElseThrow()
                 .unlock();
-        List<Resource> locks =
-                List.of(NEWSLETTER, KEYED_LOCK, ACCOUNT_LOCKS.get(0), ACCOUNT_LOCKS.get(1), HOLD_CHANGED_LOCK, STILL_HELD_LOCK, SHEDLOCK);
+        List<Resource> locks = List.of(
+                NEWSLETTER,
+                KEYED_LOCK,
+                ACCOUNT_LOCKS.get(0),
+                ACCOUNT_LOCKS.get(1),
+                HOLD_CHANGED_LOCK,
+                STILL_HELD_LOCK,
+                SHEDLOCK);
         disconnectHolder();
 
         fixture.pass(MINIMUM_HOLD.minusMillis(20));

@@ -70,7 +70,9 @@ class ShedLockTests {
     }
 
     private Invoices start(String store, Class<?> configuration, String... arguments) {
-        return instances.start(store, List.of(Invoices.class, configuration), arguments).getBean(Invoices.class);
+        return instances
+                .start(store, List.of(Invoices.class, configuration), arguments)
+                .getBean(Invoices.class);
     }
 
     private static void assertMutuallyExclusive(Invoices first, Invoices second) {

@@ -68,8 +68,9 @@ class SpringIntegrationTests {
 
         @Bean
         IntegrationFlow parts(LockRegistry<?> locks) {
-            return flow -> flow.resequence(spec ->
-                            spec.lockRegistry(locks).messageStore(RESEQUENCER_STORE).releasePartialSequences(true))
+            return flow -> flow.resequence(spec -> spec.lockRegistry(locks)
+                            .messageStore(RESEQUENCER_STORE)
+                            .releasePartialSequences(true))
                     .aggregate(spec -> spec.lockRegistry(locks).messageStore(AGGREGATOR_STORE))
                     .handle(message -> AGGREGATED.send(message));
         }

@@ -152,7 +152,8 @@ class AheadOfTimeTests {
     }
 
     private static void compile() throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", generatedDirectory.toString(), "-cp"));
+        List<String> arguments =
+                new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", generatedDirectory.toString(), "-cp"));
         arguments.add(Stream.concat(Stream.of(generatedDirectory), IsolatedClassPath.testClassPath().stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator)));

@@ -97,7 +97,8 @@ class BlockedRequestsTests {
     }
 
     private int fetchStatus(int port, String path) throws Exception {
-        return httpClient.send(
+        return httpClient
+                .send(
                         HttpRequest.newBuilder(URI.create("http://localhost:" + port + path))
                                 .build(),
                         HttpResponse.BodyHandlers.discarding())

@@ -51,7 +51,8 @@ final class ConfigurationMetadata {
     }
 
     List<String> hints() {
-        return rootMetadata.path("hints")
+        return rootMetadata
+                .path("hints")
                 .valueStream()
                 .map(hint -> hint.path("name").asString(""))
                 .toList();

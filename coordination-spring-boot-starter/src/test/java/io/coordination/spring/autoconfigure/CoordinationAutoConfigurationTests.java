@@ -117,7 +117,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void namedLockInheritsUnsetOptions() {
-        contextRunner.withPropertyValues(
+        contextRunner
+                .withPropertyValues(
                         "coordination.locks.lease=45s",
                         "coordination.locks.maximum-hold=1m",
                         "coordination.locks.names.seat.lease=5s",
@@ -141,7 +142,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void namedLockCanOverrideEveryOption() {
-        contextRunner.withPropertyValues(
+        contextRunner
+                .withPropertyValues(
                         "coordination.locks.names.seat.lease=1s",
                         "coordination.locks.names.seat.wait-at-most=0s",
                         "coordination.locks.names.seat.retry-interval=3ms",
@@ -165,7 +167,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void dottedNameWithoutBracketsIsRejected() {
-        contextRunner.withPropertyValues("coordination.locks.names.order.ship.lease=5s")
+        contextRunner
+                .withPropertyValues("coordination.locks.names.order.ship.lease=5s")
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
@@ -176,7 +179,8 @@ class CoordinationAutoConfigurationTests {
     @Test
     void lostLeasePublishesAnApplicationEvent() {
         CompletableFuture<LeaseLoss> event = new CompletableFuture<>();
-        contextRunner.withInitializer(application -> application.addApplicationListener(
+        contextRunner
+                .withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((LeaseLoss loss) -> event.complete(loss))))
                 .run(context -> {
                     DistributedLockManager locks = context.getBean(DistributedLockManager.class);
@@ -194,7 +198,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void optionsAndLimitsComeFromTheProperties() {
-        contextRunner.withPropertyValues("coordination.locks.lease=7s", "coordination.locks.maximum-resources=1")
+        contextRunner
+                .withPropertyValues("coordination.locks.lease=7s", "coordination.locks.maximum-resources=1")
                 .run(context -> {
                     DistributedLockManager locks = context.getBean(DistributedLockManager.class);
                     assertThat(locks.optionsFor(SEAT))
@@ -244,7 +249,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void customWakeUpsAreSubscribed() {
-        contextRunner.withUserConfiguration(CustomStoreConfiguration.class, CustomWakeUpsConfiguration.class)
+        contextRunner
+                .withUserConfiguration(CustomStoreConfiguration.class, CustomWakeUpsConfiguration.class)
                 .run(context -> assertThat(context.getBean(RecordingWakeUps.class).subscribed)
                         .isTrue());
     }
@@ -253,8 +259,10 @@ class CoordinationAutoConfigurationTests {
     void everyObserverBeanIsNotified() {
         contextRunner.withUserConfiguration(TwoObservers.class).run(context -> {
             context.getBean(DistributedLockManager.class).acquire(SEAT).close();
-            assertThat(context.getBean("first", EndedLeaseRecorder.class).endedLeases).hasSize(1);
-            assertThat(context.getBean("second", EndedLeaseRecorder.class).endedLeases).hasSize(1);
+            assertThat(context.getBean("first", EndedLeaseRecorder.class).endedLeases)
+                    .hasSize(1);
+            assertThat(context.getBean("second", EndedLeaseRecorder.class).endedLeases)
+                    .hasSize(1);
         });
     }
 
@@ -300,14 +308,16 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void explicitLocalStoreLogsNoWarning(CapturedOutput output) {
-        contextRunner.withPropertyValues("coordination.store=local")
+        contextRunner
+                .withPropertyValues("coordination.store=local")
                 .run(context -> assertThat(context).hasNotFailed());
         assertThat(output).doesNotContain("limited to this JVM");
     }
 
     @Test
     void customStoreLogsNoWarning(CapturedOutput output) {
-        contextRunner.withUserConfiguration(CustomStoreConfiguration.class)
+        contextRunner
+                .withUserConfiguration(CustomStoreConfiguration.class)
                 .run(context -> assertThat(context).hasNotFailed());
         assertThat(output).doesNotContain("limited to this JVM");
     }
@@ -323,7 +333,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void callbacksUseVirtualThreadsWhenEnabled() {
-        contextRunner.withPropertyValues(
+        contextRunner
+                .withPropertyValues(
                         "spring.threads.virtual.enabled=true",
                         "coordination.locks.lease=50ms",
                         "coordination.locks.renew=false")
@@ -368,7 +379,8 @@ class CoordinationAutoConfigurationTests {
         // Previously closed contexts may still start threads. The threads of this context are identified by the group
         // that they inherit.
         ThreadGroup group = new ThreadGroup("application");
-        Runnable application = () -> contextRunner.withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class))
+        Runnable application = () -> contextRunner
+                .withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class))
                 .withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=20ms", "coordination.locks.lease=1s")
                 .run(context -> {
                     context.getBean(DistributedLockManager.class).acquire(SEAT);

@@ -83,17 +83,20 @@ class CoordinationElectionAutoConfigurationTests {
                     .contains("expiry=box/")
                     .contains(" with term " + term);
             MeterRegistry meterRegistry = context.getBean(MeterRegistry.class);
-            assertThat(meterRegistry.get("coordination.election.leader")
+            assertThat(meterRegistry
+                            .get("coordination.election.leader")
                             .tag("group", "expiry")
                             .gauge()
                             .value())
                     .isEqualTo(1);
-            assertThat(meterRegistry.get("coordination.election.without.leader")
+            assertThat(meterRegistry
+                            .get("coordination.election.without.leader")
                             .gauge()
                             .value())
                     .isZero();
             long tokenBase = Long.parseLong(term) / FencingToken.BLOCK;
-            assertThat(meterRegistry.get("coordination.election.term").gauge().value()).isEqualTo((double) tokenBase);
+            assertThat(meterRegistry.get("coordination.election.term").gauge().value())
+                    .isEqualTo((double) tokenBase);
         });
     }
 
@@ -123,7 +126,8 @@ class CoordinationElectionAutoConfigurationTests {
     @CsvSource({"true, true, true", "true, false, true", "false, true, true", "false, false, false"})
     void candidatesAndListenersKeepTheJvmAlive(boolean mayLead, boolean hasListener, boolean keepsRunning) {
         Set<Thread> threadsBefore = keepAliveThreads();
-        contextRunner.withPropertyValues("coordination.election.groups.expiry.may-lead=" + mayLead)
+        contextRunner
+                .withPropertyValues("coordination.election.groups.expiry.may-lead=" + mayLead)
                 .withUserConfiguration(hasListener ? SeatListener.class : Object.class)
                 .run(context -> {
                     assertThat(keepAliveThreads().size() > threadsBefore.size()).isEqualTo(keepsRunning);
@@ -151,7 +155,8 @@ class CoordinationElectionAutoConfigurationTests {
     @Test
     void listenerBeansAreNotified() {
         CompletableFuture<String> elected = new CompletableFuture<>();
-        contextRunner.withBean(LeadershipListener.class, () -> new LeadershipListener() {
+        contextRunner
+                .withBean(LeadershipListener.class, () -> new LeadershipListener() {
                     @Override
                     public void elected(io.coordination.election.Leadership leadership) {
                         elected.complete(leadership.group());
@@ -164,7 +169,8 @@ class CoordinationElectionAutoConfigurationTests {
     void hangingListenerDoesNotBlockOtherGroups() {
         CountDownLatch latch = new CountDownLatch(1);
         List<String> received = new CopyOnWriteArrayList<>();
-        contextRunner.withPropertyValues("coordination.election.groups.reports.priority=0")
+        contextRunner
+                .withPropertyValues("coordination.election.groups.reports.priority=0")
                 .withInitializer(app -> app.addApplicationListener(event -> {
                     if (event instanceof PayloadApplicationEvent<?> payloadEvent) {
                         if (payloadEvent.getPayload() instanceof LeadershipGranted granted) {
@@ -191,7 +197,8 @@ class CoordinationElectionAutoConfigurationTests {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch revoked = new CountDownLatch(1);
         List<String> received = new CopyOnWriteArrayList<>();
-        contextRunner.withPropertyValues("coordination.election.groups.expiry.stop-within=20s")
+        contextRunner
+                .withPropertyValues("coordination.election.groups.expiry.stop-within=20s")
                 .withInitializer(app -> {
                     app.addApplicationListener(ApplicationListener.forPayload(event -> {
                         if (event instanceof LeadershipGranted) {
@@ -223,7 +230,8 @@ class CoordinationElectionAutoConfigurationTests {
 
     @Test
     void invalidLeaderMethodsFailStartup() {
-        contextRunner.withBean(InvalidLeaderMethods.class)
+        contextRunner
+                .withBean(InvalidLeaderMethods.class)
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasMessageContaining("a group named \"expirry\"; its groups are [expiry]")
@@ -235,7 +243,8 @@ class CoordinationElectionAutoConfigurationTests {
 
     @Test
     void scalarValueForAGroupIsRejected() {
-        contextRunner.withPropertyValues("coordination.election.groups.other=high")
+        contextRunner
+                .withPropertyValues("coordination.election.groups.other=high")
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
@@ -244,7 +253,8 @@ class CoordinationElectionAutoConfigurationTests {
 
     @Test
     void invalidPropertiesAreReportedByName() {
-        contextRunner.withPropertyValues(
+        contextRunner
+                .withPropertyValues(
                         "coordination.election.groups.expiry.priority=1001",
                         "coordination.election.groups.other.lease=1ms",
                         "coordination.election.groups.other.window=2m")

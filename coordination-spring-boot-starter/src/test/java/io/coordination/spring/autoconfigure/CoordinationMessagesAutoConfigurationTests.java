@@ -77,7 +77,8 @@ class CoordinationMessagesAutoConfigurationTests {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void likelyMisconfigurationsAreLoggedOnce(CapturedOutput output) {
-        contextRunner.withPropertyValues("coordination.store=jdbc")
+        contextRunner
+                .withPropertyValues("coordination.store=jdbc")
                 .withBean(LeaseStore.class, () -> new LocalLeaseStore(new SystemTimeSource()))
                 .withBean(
                         "placed",
@@ -87,11 +88,12 @@ class CoordinationMessagesAutoConfigurationTests {
                 .withBean(
                         "paid",
                         Subscriber.class,
-                        () -> Subscriber.of("orders", OrderPaid.class, message -> {}).withName("paid"))
+                        () -> Subscriber.of("orders", OrderPaid.class, message -> {})
+                                .withName("paid"))
                 .run(context -> assertThat(output)
                         .containsOnlyOnce("Messages reach only this instance")
-                        .containsOnlyOnce("Listeners of the topic \"orders\" declare the types [" + OrderPaid.class.getName()
-                                + ", " + OrderPlaced.class.getName() + "]"));
+                        .containsOnlyOnce("Listeners of the topic \"orders\" declare the types ["
+                                + OrderPaid.class.getName() + ", " + OrderPlaced.class.getName() + "]"));
     }
 
     record OrderPlaced(int amount) {}
@@ -100,7 +102,8 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void topicPropertiesOverrideOptionsInCode() {
-        contextRunner.withUserConfiguration(Subscribers.class)
+        contextRunner
+                .withUserConfiguration(Subscribers.class)
                 .withPropertyValues(
                         "coordination.messages.topics.seats.attempts=9",
                         "coordination.messages.topics.seats.first-backoff=2s",
@@ -118,7 +121,8 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void publishPropertyIsRejectedWithACustomSynchronizer() {
-        contextRunner.withPropertyValues("coordination.messages.topics.seats.publish=after-commit")
+        contextRunner
+                .withPropertyValues("coordination.messages.topics.seats.publish=after-commit")
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
@@ -127,7 +131,8 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void dottedTopicWithoutBracketsIsRejected() {
-        contextRunner.withPropertyValues("coordination.messages.topics.seats.sold.timeout=7s")
+        contextRunner
+                .withPropertyValues("coordination.messages.topics.seats.sold.timeout=7s")
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
@@ -162,7 +167,8 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void jackson3CodecCanBeInjectedByClass() {
-        contextRunner.withClassLoader(new FilteredClassLoader(ObjectMapper.class))
+        contextRunner
+                .withClassLoader(new FilteredClassLoader(ObjectMapper.class))
                 .run(context -> assertThat(context).hasSingleBean(JsonPayloadCodec.class));
     }
 
@@ -171,8 +177,7 @@ class CoordinationMessagesAutoConfigurationTests {
      * Jackson 3 mapper writes snake case.
      */
     private static void assertPropertyIsNamed(String name, ApplicationContextRunner runner) {
-        runner
-                .withBean(
+        runner.withBean(
                         ObjectMapper.class,
                         () -> new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE))
                 .withBean(
@@ -187,13 +192,15 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void plainCodecIsUsedWithoutJackson() {
-        contextRunner.withClassLoader(new FilteredClassLoader("tools.jackson", "com.fasterxml.jackson"))
+        contextRunner
+                .withClassLoader(new FilteredClassLoader("tools.jackson", "com.fasterxml.jackson"))
                 .run(context -> assertThat(context).getBean(PayloadCodec.class).isInstanceOf(PlainPayloadCodec.class));
     }
 
     @Test
     void customCodecReplacesTheDefault() {
-        contextRunner.withBean("custom", PlainPayloadCodec.class)
+        contextRunner
+                .withBean("custom", PlainPayloadCodec.class)
                 .run(context -> assertThat(context).getBean(PayloadCodec.class).isSameAs(context.getBean("custom")));
     }
 

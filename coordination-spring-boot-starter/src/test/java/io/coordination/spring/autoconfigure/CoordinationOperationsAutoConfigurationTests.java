@@ -68,8 +68,9 @@ class CoordinationOperationsAutoConfigurationTests {
     @Test
     void operationsWorkWithoutConfiguration() {
         contextRunner.run(applicationContext -> {
-            String result =
-                    applicationContext.getBean(AtomicOperationExecutor.class).execute(Operation.of("ship", ctx -> "shipped"));
+            String result = applicationContext
+                    .getBean(AtomicOperationExecutor.class)
+                    .execute(Operation.of("ship", ctx -> "shipped"));
             assertThat(result).isEqualTo("shipped");
         });
     }
@@ -93,7 +94,8 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void optionsAndLimitsComeFromTheProperties() {
-        contextRunner.withPropertyValues(
+        contextRunner
+                .withPropertyValues(
                         "coordination.operations.queue-capacity=1",
                         "coordination.operations.reserved-for-critical=0",
                         "coordination.operations.priority=low",
@@ -109,8 +111,11 @@ class CoordinationOperationsAutoConfigurationTests {
     @Test
     void customExecutorReplacesTheDefault() {
         contextRunner.withUserConfiguration(CustomExecutorConfiguration.class).run(applicationContext -> {
-            assertThat(applicationContext).hasSingleBean(AtomicOperationExecutor.class).hasSingleBean(OperationsView.class);
-            assertThat(applicationContext.getBean(AtomicOperationExecutor.class)).isSameAs(applicationContext.getBean("customExecutor"));
+            assertThat(applicationContext)
+                    .hasSingleBean(AtomicOperationExecutor.class)
+                    .hasSingleBean(OperationsView.class);
+            assertThat(applicationContext.getBean(AtomicOperationExecutor.class))
+                    .isSameAs(applicationContext.getBean("customExecutor"));
         });
     }
 
@@ -119,8 +124,9 @@ class CoordinationOperationsAutoConfigurationTests {
         List<AtomicOperationExecutor> executors = new CopyOnWriteArrayList<>();
         contextRunner.withUserConfiguration(TwoExecutorsConfiguration.class).run(applicationContext -> {
             assertThat(applicationContext).doesNotHaveBean(OperationsView.class);
-            executors.addAll(
-                    applicationContext.getBeansOfType(AtomicOperationExecutor.class).values());
+            executors.addAll(applicationContext
+                    .getBeansOfType(AtomicOperationExecutor.class)
+                    .values());
         });
 
         assertThat(executors)
@@ -141,7 +147,8 @@ class CoordinationOperationsAutoConfigurationTests {
                     })
                     .withLock(SEAT, LockOptions.defaults());
 
-            String result = applicationContext.getBean(AtomicOperationExecutor.class).execute(ship);
+            String result =
+                    applicationContext.getBean(AtomicOperationExecutor.class).execute(ship);
             assertThat(result).isEqualTo("seat 12");
         });
     }
@@ -149,7 +156,8 @@ class CoordinationOperationsAutoConfigurationTests {
     @Test
     void everyObserverBeanIsNotified() {
         contextRunner.withUserConfiguration(CustomObserverConfiguration.class).run(applicationContext -> {
-            applicationContext.getBean(AtomicOperationExecutor.class)
+            applicationContext
+                    .getBean(AtomicOperationExecutor.class)
                     .submit(Operation.of("ship", ctx -> "shipped"))
                     .settled()
                     .join();
@@ -160,13 +168,17 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void customContextPropagatorRunsInsideBuiltInOnes() {
-        contextRunner.withUserConfiguration(CustomSurroundingsConfiguration.class).run(applicationContext -> {
-            applicationContext.getBean(AtomicOperationExecutor.class)
-                    .submit(Operation.of("ship", ctx -> "shipped"))
-                    .settled()
-                    .join();
-            assertThat(applicationContext.getBean(LogKeyRecorder.class).names).containsExactly("ship");
-        });
+        contextRunner
+                .withUserConfiguration(CustomSurroundingsConfiguration.class)
+                .run(applicationContext -> {
+                    applicationContext
+                            .getBean(AtomicOperationExecutor.class)
+                            .submit(Operation.of("ship", ctx -> "shipped"))
+                            .settled()
+                            .join();
+                    assertThat(applicationContext.getBean(LogKeyRecorder.class).names)
+                            .containsExactly("ship");
+                });
     }
 
     @Test
@@ -193,16 +205,21 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void observationRegistryCanDependOnTheExecutor() {
-        contextRunner.withUserConfiguration(ExecutorDependentObservationConfiguration.class).run(applicationContext -> {
-            assertThat(applicationContext).hasNotFailed();
-            applicationContext.getBean(AtomicOperationExecutor.class).execute(Operation.of("ship", ctx -> "shipped"));
-        });
+        contextRunner
+                .withUserConfiguration(ExecutorDependentObservationConfiguration.class)
+                .run(applicationContext -> {
+                    assertThat(applicationContext).hasNotFailed();
+                    applicationContext
+                            .getBean(AtomicOperationExecutor.class)
+                            .execute(Operation.of("ship", ctx -> "shipped"));
+                });
     }
 
     @Test
     void failedRollbackPublishesAnApplicationEvent() {
         CompletableFuture<RollbackFailed> event = new CompletableFuture<>();
-        contextRunner.withInitializer(application -> application.addApplicationListener(
+        contextRunner
+                .withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((RollbackFailed failed) -> event.complete(failed))))
                 .run(applicationContext -> {
                     Operation<String> failingOperation = Operation.<String>of("ship", ctx -> {
@@ -212,7 +229,8 @@ class CoordinationOperationsAutoConfigurationTests {
                             .withRollback(rollback -> {
                                 throw new IllegalStateException("rollback failed");
                             });
-                    assertThatThrownBy(() -> applicationContext.getBean(AtomicOperationExecutor.class)
+                    assertThatThrownBy(() -> applicationContext
+                                    .getBean(AtomicOperationExecutor.class)
                                     .execute(failingOperation))
                             .hasMessage("no truck");
                     assertThat(event.get(30, TimeUnit.SECONDS).rollback().failure())
@@ -224,7 +242,8 @@ class CoordinationOperationsAutoConfigurationTests {
     void stallPublishesAnApplicationEvent() {
         CompletableFuture<OperationsStalled> event = new CompletableFuture<>();
         CountDownLatch release = new CountDownLatch(1);
-        contextRunner.withPropertyValues("coordination.operations.stall-threshold=50ms")
+        contextRunner
+                .withPropertyValues("coordination.operations.stall-threshold=50ms")
                 .withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((OperationsStalled stalled) -> event.complete(stalled))))
                 .run(applicationContext -> {
@@ -241,13 +260,15 @@ class CoordinationOperationsAutoConfigurationTests {
     @Test
     void failingListenerIsLogged(CapturedOutput output) {
         CompletableFuture<Object> notified = new CompletableFuture<>();
-        contextRunner.withInitializer(application ->
+        contextRunner
+                .withInitializer(application ->
                         application.addApplicationListener(ApplicationListener.forPayload((RollbackFailed failed) -> {
                             notified.complete(failed);
                             throw new IllegalStateException("listener");
                         })))
                 .run(applicationContext -> {
-                    applicationContext.getBean(ApplicationEvents.class)
+                    applicationContext
+                            .getBean(ApplicationEvents.class)
                             .rolledBack(new RollbackReport(
                                     "1", "ship", 1, Duration.ZERO, false, new IllegalStateException()));
                     notified.join();
@@ -258,7 +279,8 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void bootExecutorAndSchedulerAreRetained() {
-        contextRunner.withUserConfiguration(SchedulingConfiguration.class)
+        contextRunner
+                .withUserConfiguration(SchedulingConfiguration.class)
                 .run(applicationContext -> assertThat(applicationContext.getBeanNamesForType(Executor.class))
                         .containsExactlyInAnyOrder("applicationTaskExecutor", "taskScheduler"));
     }
@@ -266,7 +288,8 @@ class CoordinationOperationsAutoConfigurationTests {
     @Test
     void bodiesUseVirtualThreadsWhenEnabled() {
         contextRunner.withPropertyValues("spring.threads.virtual.enabled=true").run(applicationContext -> {
-            Thread thread = applicationContext.getBean(AtomicOperationExecutor.class)
+            Thread thread = applicationContext
+                    .getBean(AtomicOperationExecutor.class)
                     .submit(Operation.of("ship", ctx -> Thread.currentThread()))
                     .result()
                     .join();
@@ -283,7 +306,8 @@ class CoordinationOperationsAutoConfigurationTests {
             CountDownLatch release = new CountDownLatch(1);
             OperationHandle<Boolean> printHandle =
                     operations.submit(Operation.of("print", operationContext -> release.await(30, TimeUnit.SECONDS)));
-            OperationHandle<String> queuedHandle = operations.submit(Operation.of("mail", operationContext -> "mailed"));
+            OperationHandle<String> queuedHandle =
+                    operations.submit(Operation.of("mail", operationContext -> "mailed"));
             ctx.stop();
             ctx.start();
             release.countDown();
@@ -295,7 +319,8 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void shutdownTimeoutLongerThanThePhaseLogsAWarning(CapturedOutput output) {
-        contextRunner.withPropertyValues(
+        contextRunner
+                .withPropertyValues(
                         "coordination.operations.shutdown.timeout=11s",
                         "spring.lifecycle.timeout-per-shutdown-phase=10s")
                 .run(applicationContext -> assertThat(output)

@@ -132,7 +132,8 @@ class CoordinationPropertiesTests {
 
     @Test
     void misspelledSystemPropertyLogsWarning(CapturedOutput output) {
-        contextRunner.withSystemProperties(
+        contextRunner
+                .withSystemProperties(
                         "coordination.locks.leese=3s",
                         "coordination.locks.wait.at.most=3s",
                         "coordination.port=tcp://10.0.0.1:80")
@@ -174,7 +175,8 @@ class CoordinationPropertiesTests {
     }
 
     private void withBoundProperties(Consumer<CoordinationProperties> check, String... settings) {
-        contextRunner.withPropertyValues(settings)
+        contextRunner
+                .withPropertyValues(settings)
                 .run(applicationContext -> check.accept(applicationContext.getBean(CoordinationProperties.class)));
     }
 

@@ -59,7 +59,8 @@ class CoordinationStateAutoConfigurationTests {
                 assertThat(row.history()).extracting("outcome").containsExactly("not-permitted", "committed");
                 assertThat(row.diagram()).startsWith("stateDiagram-v2");
             });
-            assertThat(applicationContext.getBean(MeterRegistry.class)
+            assertThat(applicationContext
+                            .getBean(MeterRegistry.class)
                             .get("coordination.state.transition")
                             .tags("machine", "door", "from", "closed", "to", "opened", "event", "open")
                             .tag("outcome", "committed")
@@ -77,7 +78,8 @@ class CoordinationStateAutoConfigurationTests {
     @Test
     void connectionsAreExposedInEndpointAndEvents() {
         contextRunner.run(applicationContext -> {
-            applicationContext.getBean(ConnectionStateSynchronizer.class)
+            applicationContext
+                    .getBean(ConnectionStateSynchronizer.class)
                     .register("bank")
                     .transitionTo(ConnectionState.CONNECTING);
 

@@ -44,14 +44,14 @@ class DataSourcesTests {
             .transition("new", "paid", transition -> transition.on("pay"))
             .build();
 
-    private final JdbcDataSource data = h2DataSource();
-    private final JdbcDataSource locks = h2DataSource();
+    private final JdbcDataSource applicationDataSource = h2DataSource();
+    private final JdbcDataSource lockDataSource = h2DataSource();
 
     private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues(
                     "coordination.store=local", "coordination.node-id=box", "coordination.jdbc.data-source=locks")
-            .withBean("data", DataSource.class, () -> data)
-            .withBean("locks", DataSource.class, () -> locks, definition -> {
+            .withBean("data", DataSource.class, () -> applicationDataSource)
+            .withBean("locks", DataSource.class, () -> lockDataSource, definition -> {
                 ((AbstractBeanDefinition) definition).setDefaultCandidate(false);
             })
             .withConfiguration(AutoConfigurations.of(
@@ -73,17 +73,18 @@ class DataSourcesTests {
                 useGuardStatesAndInbox(applicationContext);
                 status.setRollbackOnly();
             });
-            assertThat(rowCount(data)).isZero();
+            assertThat(rowCount(applicationDataSource)).isZero();
 
             transaction.executeWithoutResult(status -> useGuardStatesAndInbox(applicationContext));
-            assertThat(rowCount(data)).isEqualTo(3);
+            assertThat(rowCount(applicationDataSource)).isEqualTo(3);
         });
     }
 
     private static void useGuardStatesAndInbox(ApplicationContext applicationContext) {
         applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7));
         pay(applicationContext.getBean(SharedStates.class));
-        assertThatCode(() -> applicationContext.getBean(Inbox.class)
+        assertThatCode(() -> applicationContext
+                        .getBean(Inbox.class)
                         .handleOnce("board", new MessageId(new ProcessId("box-b", 17), 1), () -> {}))
                 .doesNotThrowAnyException();
     }
@@ -100,50 +101,56 @@ class DataSourcesTests {
     @Test
     void guardAlsoWorksInTheLockDatabase() {
         contextRunner.run(applicationContext -> {
-            new TransactionTemplate(new JdbcTransactionManager(locks))
-                    .executeWithoutResult(
-                            status -> applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7)));
-            assertThat(new JdbcTemplate(locks).queryForList("select token from coordination_fence", Long.class))
+            new TransactionTemplate(new JdbcTransactionManager(lockDataSource))
+                    .executeWithoutResult(status ->
+                            applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7)));
+            assertThat(new JdbcTemplate(lockDataSource)
+                            .queryForList("select token from coordination_fence", Long.class))
                     .containsExactly(7L);
         });
     }
 
     @Test
     void existingStatesStayInTheLockDatabase() {
-        new ResourceDatabasePopulator(new ClassPathResource(StateTable.SCRIPT)).execute(locks);
+        new ResourceDatabasePopulator(new ClassPathResource(StateTable.SCRIPT)).execute(lockDataSource);
         try (StateManagers managers = StateManagers.create()) {
-            pay(new SharedStates(managers, new JdbcStateStore(locks)));
+            pay(new SharedStates(managers, new JdbcStateStore(lockDataSource)));
         }
 
-        contextRunner.run(applicationContext -> assertThat(
-                        applicationContext.getBean(SharedStates.class).of(ORDER, "17").state())
+        contextRunner.run(applicationContext -> assertThat(applicationContext
+                        .getBean(SharedStates.class)
+                        .of(ORDER, "17")
+                        .state())
                 .isEqualTo("paid"));
     }
 
     @Test
     void emptyStateTableInTheLockDatabaseIsIgnored() {
         contextRunner.run(applicationContext -> pay(applicationContext.getBean(SharedStates.class)));
-        new ResourceDatabasePopulator(new ClassPathResource(StateTable.SCRIPT)).execute(locks);
+        new ResourceDatabasePopulator(new ClassPathResource(StateTable.SCRIPT)).execute(lockDataSource);
 
-        contextRunner.run(applicationContext -> assertThat(
-                        applicationContext.getBean(SharedStates.class).of(ORDER, "17").state())
+        contextRunner.run(applicationContext -> assertThat(applicationContext
+                        .getBean(SharedStates.class)
+                        .of(ORDER, "17")
+                        .state())
                 .isEqualTo("paid"));
     }
 
     @Test
     void startsIfTablesCanOnlyBeCreatedInTheLockDatabase() {
-        new JdbcTemplate(data).execute("create user guest password 'guest'");
+        new JdbcTemplate(applicationDataSource).execute("create user guest password 'guest'");
         JdbcDataSource guest = new JdbcDataSource();
         // H2 allows only an administrator to specify settings in the URL
-        guest.setURL(data.getURL().replace(URL_SETTINGS, ""));
+        guest.setURL(applicationDataSource.getURL().replace(URL_SETTINGS, ""));
         guest.setUser("guest");
         guest.setPassword("guest");
 
-        contextRunner.withBean("guest", DataSource.class, () -> guest, definition -> definition.setPrimary(true))
+        contextRunner
+                .withBean("guest", DataSource.class, () -> guest, definition -> definition.setPrimary(true))
                 .withPropertyValues("coordination.jdbc.initialize-schema=always")
                 .run(applicationContext -> {
                     pay(applicationContext.getBean(SharedStates.class));
-                    assertThat(new JdbcTemplate(locks)
+                    assertThat(new JdbcTemplate(lockDataSource)
                                     .queryForList("select state from coordination_state", String.class))
                             .containsExactly("paid");
                 });

@@ -36,7 +36,8 @@ class DeadlockDetectionTests {
     void deadlockBetweenDiscoveredInstancesHasOneVictim(String store, boolean direct) {
         String directLinksArgument = "--coordination.peers.direct=" + direct;
         assertOneVictim(
-                instances.start(store, List.of(BankApplication.class), directLinksArgument, "--coordination.node-id=left"),
+                instances.start(
+                        store, List.of(BankApplication.class), directLinksArgument, "--coordination.node-id=left"),
                 instances.start(
                         store,
                         List.of(BankApplication.class),
@@ -69,7 +70,8 @@ class DeadlockDetectionTests {
 
     @Test
     void linkedInstancesWithLocalStoresHaveNoDetector() {
-        try (Instances members = new Instances(BankApplication.class, WebApplicationType.NONE, "--coordination.store=local")) {
+        try (Instances members =
+                new Instances(BankApplication.class, WebApplicationType.NONE, "--coordination.store=local")) {
             assertThat(members.start("box-a")
                             .getBeanProvider(DeadlockDetector.class)
                             .getIfAvailable())

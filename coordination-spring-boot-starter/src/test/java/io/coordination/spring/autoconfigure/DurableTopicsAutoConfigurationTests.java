@@ -69,7 +69,8 @@ class DurableTopicsAutoConfigurationTests {
     private final JdbcTemplate adminJdbc = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
 
     private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
-            .withPropertyValues("coordination.node-id=box-a", DURABLE_TOPIC_ARGUMENT.substring(2), "spring.datasource.url=" + url)
+            .withPropertyValues(
+                    "coordination.node-id=box-a", DURABLE_TOPIC_ARGUMENT.substring(2), "spring.datasource.url=" + url)
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
                     CoordinationMessagesAutoConfiguration.class,
@@ -138,7 +139,8 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void pausedContextResumesLikeANewInstance() {
-        ApplicationContextRunner shopRunner = contextRunner.withBean(Mails.class).withBean(Invoices.class);
+        ApplicationContextRunner shopRunner =
+                contextRunner.withBean(Mails.class).withBean(Invoices.class);
         shopRunner.run(first -> {
             first.pause();
             shopRunner.withPropertyValues("coordination.node-id=box-b").run(second -> {
@@ -193,7 +195,8 @@ class DurableTopicsAutoConfigurationTests {
             }
         };
 
-        contextRunner.withBean("a", AttributeListeners.class)
+        contextRunner
+                .withBean("a", AttributeListeners.class)
                 .withBean(SubscriberRegistry.class, () -> registry, definition -> definition.setPrimary(true))
                 .run(applicationContext -> assertThat(optionsByListener)
                         .isEqualTo(Map.of(
@@ -222,7 +225,8 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void startupReportsAllInvalidListeners() {
-        contextRunner.withBean(InvalidListeners.class)
+        contextRunner
+                .withBean(InvalidListeners.class)
                 .run(applicationContext -> assertThat(applicationContext)
                         .getFailure()
                         .hasMessageContainingAll(
@@ -246,13 +250,15 @@ class DurableTopicsAutoConfigurationTests {
         restrictedRunner.withBean(Mails.class).run(applicationContext -> {
             publishUntilHandled(applicationContext, "order");
             assertThat(applicationContext.getBean(Mails.class).mailed).containsExactly("order");
-            assertThat(applicationContext.getBean(DurableListeners.class).backlogs()).isEmpty();
+            assertThat(applicationContext.getBean(DurableListeners.class).backlogs())
+                    .isEmpty();
         });
 
         assertThat(output).containsOnlyOnce("R__coordination_tables.sql");
         restrictedRunner
                 .withBean(Shipping.class)
-                .run(applicationContext -> assertThat(applicationContext).getFailure().hasMessageContaining("R__coordination_tables.sql"));
+                .run(applicationContext ->
+                        assertThat(applicationContext).getFailure().hasMessageContaining("R__coordination_tables.sql"));
     }
 
     @Test
@@ -291,7 +297,8 @@ class DurableTopicsAutoConfigurationTests {
             }
         };
 
-        contextRunner.withBean(DataSource.class, () -> initiallyUnavailable)
+        contextRunner
+                .withBean(DataSource.class, () -> initiallyUnavailable)
                 .withBean(Mails.class)
                 .withPropertyValues("coordination.jdbc.initialize-schema=never")
                 .run(applicationContext -> {
@@ -299,8 +306,8 @@ class DurableTopicsAutoConfigurationTests {
                     publishUntilHandled(applicationContext, "first");
                     publishUntilHandled(applicationContext, "second");
 
-                    eventually(() ->
-                            assertThat(applicationContext.getBean(Mails.class).mailed).containsExactly("first", "second"));
+                    eventually(() -> assertThat(applicationContext.getBean(Mails.class).mailed)
+                            .containsExactly("first", "second"));
                 });
     }
 
@@ -324,7 +331,8 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void stuckDurableTopicDoesNotBlockOtherTopics() {
-        contextRunner.withBean(StuckListeners.class)
+        contextRunner
+                .withBean(StuckListeners.class)
                 .withPropertyValues("coordination.messages.window=8")
                 .run(applicationContext -> {
                     for (int number = 0; number < 200; number++) {

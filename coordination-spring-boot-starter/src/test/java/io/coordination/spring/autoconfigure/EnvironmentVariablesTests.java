@@ -66,7 +66,8 @@ class EnvironmentVariablesTests {
 
         withStore(application("lock: '" + name + "'", variable))
                 .withBean(Invoices.class)
-                .run(applicationContext -> applicationContext.getBean(Invoices.class).send());
+                .run(applicationContext ->
+                        applicationContext.getBean(Invoices.class).send());
         assertThat(store.leases.remove(name)).hasSeconds(77);
 
         withStore(application("", variable)).run(applicationContext -> {
@@ -103,7 +104,8 @@ class EnvironmentVariablesTests {
 
     @Test
     void commandLineOverridesVariable() {
-        var application = application("", LOCKS_PREFIX + "SEND_INVOICES_LEASE=7s", LOCKS_PREFIX + "SEND_INVOICES_WAITATMOST=8s")
+        var application = application(
+                        "", LOCKS_PREFIX + "SEND_INVOICES_LEASE=7s", LOCKS_PREFIX + "SEND_INVOICES_WAITATMOST=8s")
                 .withPropertyValues("coordination.locks.names.send-invoices.lease=9s");
 
         assertThat(options(application, "send-invoices"))
@@ -133,7 +135,8 @@ class EnvironmentVariablesTests {
 
         assertThat(startupFailure(application))
                 .contains(LOCKS_PREFIX + "ORDER_SHIP_LEASE matches several names: [order-ship, order.ship]")
-                .contains(LOCKS_PREFIX + "SEND_INVOICES_LEASE_TIME must end with a name and one of LEASE, WAIT_AT_MOST, ")
+                .contains(
+                        LOCKS_PREFIX + "SEND_INVOICES_LEASE_TIME must end with a name and one of LEASE, WAIT_AT_MOST, ")
                 .contains(LOCKS_PREFIX + "LEASE must end with a name")
                 .contains(LOCKS_PREFIX + "SEAT_MAP_LEASE conflicts with the value of " + LOCKS_PREFIX + "SEATMAP_LEASE")
                 .contains("\"soon\" is not a duration", LOCKS_PREFIX + "SEAT_MAP_WAIT_AT_MOST")
@@ -158,8 +161,8 @@ class EnvironmentVariablesTests {
 
     @Test
     void variableUsedInPlaceholderMayHaveAnyName() {
-        var application =
-                application("coordination.locks.names.seat.lease: ${" + LOCKS_PREFIX + "SEAT_TTL}", LOCKS_PREFIX + "SEAT_TTL=7s");
+        var application = application(
+                "coordination.locks.names.seat.lease: ${" + LOCKS_PREFIX + "SEAT_TTL}", LOCKS_PREFIX + "SEAT_TTL=7s");
 
         assertThat(options(application, "seat").lease()).hasSeconds(7);
     }
@@ -201,7 +204,10 @@ class EnvironmentVariablesTests {
     @Test
     void membersDefinedOnlyByVariablesUseDots() {
         String[] variables = {
-            SECRET_VARIABLE, MEMBERS_PREFIX + "10_0_1_11=ws://a:1", MEMBERS_PREFIX + "10_0_11_1=ws://b:1", MEMBERS_PREFIX + "BOX_C=ws://c:1"
+            SECRET_VARIABLE,
+            MEMBERS_PREFIX + "10_0_1_11=ws://a:1",
+            MEMBERS_PREFIX + "10_0_11_1=ws://b:1",
+            MEMBERS_PREFIX + "BOX_C=ws://c:1"
         };
 
         assertThat(boundProperties(application("coordination.node-id: box.c", variables))
@@ -268,8 +274,8 @@ class EnvironmentVariablesTests {
 
     private static LockOptions options(ApplicationContextRunner application, String name) {
         LockOptions[] options = new LockOptions[1];
-        application.run(applicationContext ->
-                options[0] = applicationContext.getBean(DistributedLockManager.class).optionsFor(Resource.named(name)));
+        application.run(applicationContext -> options[0] =
+                applicationContext.getBean(DistributedLockManager.class).optionsFor(Resource.named(name)));
         return options[0];
     }
 

@@ -77,7 +77,8 @@ class ExactlyOnceAutoConfigurationTests {
 
         String logger = "io.coordination.exactly-once.listeners.count";
         try {
-            instances.start("H2", SHOP_SOURCES, "--coordination.node-id=shop-b", "--logging.level." + logger + "=error");
+            instances.start(
+                    "H2", SHOP_SOURCES, "--coordination.node-id=shop-b", "--logging.level." + logger + "=error");
         } finally {
             LoggingSystem.get(getClass().getClassLoader()).setLogLevel(logger, null);
         }
@@ -91,12 +92,14 @@ class ExactlyOnceAutoConfigurationTests {
 
     @Test
     void singleInstanceWarnsOnlyIfMessagesOutliveIt(CapturedOutput output, @TempDir Path folder) {
-        ApplicationContextRunner shopRunner = contextRunner.withBean(Listeners.class).withPropertyValues(DURABLE_TOPIC_PROPERTY);
+        ApplicationContextRunner shopRunner =
+                contextRunner.withBean(Listeners.class).withPropertyValues(DURABLE_TOPIC_PROPERTY);
 
         shopRunner.run(applicationContext -> assertThat(applicationContext).hasNotFailed());
         assertThat(findWarnings(output)).isEmpty();
 
-        shopRunner.withPropertyValues(
+        shopRunner
+                .withPropertyValues(
                         "spring.datasource.url=jdbc:h2:file:" + folder.resolve("shop"),
                         "coordination.jdbc.initialize-schema=always")
                 .run(applicationContext -> assertThat(applicationContext).hasNotFailed());
@@ -108,7 +111,8 @@ class ExactlyOnceAutoConfigurationTests {
         contextRunner
                 .withBean(Listeners.class)
                 .withPropertyValues("coordination.node-id=old")
-                .run(applicationContext -> applicationContext.getBean(CrossInstanceSynchronizer.class)
+                .run(applicationContext -> applicationContext
+                        .getBean(CrossInstanceSynchronizer.class)
                         .publish("seats", "A-12", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                         .toCompletableFuture()
                         .join());

@@ -37,8 +37,8 @@ class JdbcFencingAutoConfigurationTests {
             .withConfiguration(
                     AutoConfigurations.of(CoordinationAutoConfiguration.class, JdbcFencingAutoConfiguration.class));
 
-    private final ApplicationContextRunner embeddedDatabaseRunner = contextRunner.withPropertyValues(
-                    "spring.datasource.generate-unique-name=true")
+    private final ApplicationContextRunner embeddedDatabaseRunner = contextRunner
+            .withPropertyValues("spring.datasource.generate-unique-name=true")
             .withConfiguration(AutoConfigurations.of(
                     DataSourceAutoConfiguration.class,
                     DataSourceInitializationAutoConfiguration.class,
@@ -53,46 +53,58 @@ class JdbcFencingAutoConfigurationTests {
             DistributedLockManager locks = applicationContext.getBean(DistributedLockManager.class);
             var staleLease = locks.acquire(SEAT);
             staleLease.close();
-            locks.run(SEAT, lease -> transactionTemplate(applicationContext).executeWithoutResult(status -> guard.check(lease)));
+            locks.run(
+                    SEAT,
+                    lease ->
+                            transactionTemplate(applicationContext).executeWithoutResult(status -> guard.check(lease)));
 
-            assertThatThrownBy(() -> transactionTemplate(applicationContext).executeWithoutResult(status -> guard.check(staleLease)))
+            assertThatThrownBy(() -> transactionTemplate(applicationContext)
+                            .executeWithoutResult(status -> guard.check(staleLease)))
                     .isInstanceOf(StaleTokenException.class);
         });
     }
 
     @Test
     void tableIsCreatedBeforeBeansThatUseTheDatabase() {
-        embeddedDatabaseRunner.withUserConfiguration(StartupQueryConfiguration.class)
-                .run(applicationContext -> assertThat(applicationContext.getBean("fencesAtStart")).isEqualTo(0));
+        embeddedDatabaseRunner
+                .withUserConfiguration(StartupQueryConfiguration.class)
+                .run(applicationContext ->
+                        assertThat(applicationContext.getBean("fencesAtStart")).isEqualTo(0));
     }
 
     @Test
     void applicationScriptsAlsoRun() {
-        embeddedDatabaseRunner.withPropertyValues("spring.sql.init.schema-locations=classpath:application-tables.sql")
-                .run(applicationContext -> assertThat(countRows(applicationContext, "seat")).isZero());
+        embeddedDatabaseRunner
+                .withPropertyValues("spring.sql.init.schema-locations=classpath:application-tables.sql")
+                .run(applicationContext ->
+                        assertThat(countRows(applicationContext, "seat")).isZero());
     }
 
     @Test
     void tableNameIsConfigurable() {
-        embeddedDatabaseRunner.withPropertyValues("coordination.jdbc.fence-table=seat_fence").run(applicationContext -> {
-            checkToken(applicationContext, 7);
-            assertThat(countRows(applicationContext, "seat_fence")).isEqualTo(1);
-        });
+        embeddedDatabaseRunner
+                .withPropertyValues("coordination.jdbc.fence-table=seat_fence")
+                .run(applicationContext -> {
+                    checkToken(applicationContext, 7);
+                    assertThat(countRows(applicationContext, "seat_fence")).isEqualTo(1);
+                });
     }
 
     @Test
     void schemaInitializationCanBeDisabled() {
-        contextRunner.withBean("only", DataSource.class, () -> h2DataSource("only"))
+        contextRunner
+                .withBean("only", DataSource.class, () -> h2DataSource("only"))
                 .withPropertyValues("coordination.jdbc.initialize-schema=never")
-                .run(applicationContext -> assertThatThrownBy(() -> checkToken(applicationContext, 7)).hasMessageContaining("coordination_fence"));
+                .run(applicationContext -> assertThatThrownBy(() -> checkToken(applicationContext, 7))
+                        .hasMessageContaining("coordination_fence"));
     }
 
     @Test
     void guardUsesTheNamedDataSource() {
         withTwoDataSources("orders").run(applicationContext -> {
             new TransactionTemplate(new JdbcTransactionManager(applicationContext.getBean("orders", DataSource.class)))
-                    .executeWithoutResult(
-                            status -> applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7)));
+                    .executeWithoutResult(status ->
+                            applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7)));
             assertThat(new JdbcTemplate(applicationContext.getBean("orders", DataSource.class))
                             .queryForObject("select count(*) from coordination_fence", Integer.class))
                     .isEqualTo(1);
@@ -101,11 +113,13 @@ class JdbcFencingAutoConfigurationTests {
 
     @Test
     void everyTransactionManagerReportsEndedTransactions() {
-        embeddedDatabaseRunner.withBean(
+        embeddedDatabaseRunner
+                .withBean(
                         "custom",
                         JdbcTransactionManager.class,
                         () -> new JdbcTransactionManager(h2DataSource("custom")))
-                .run(applicationContext -> assertThat(applicationContext.getBean("custom", JdbcTransactionManager.class)
+                .run(applicationContext -> assertThat(applicationContext
+                                .getBean("custom", JdbcTransactionManager.class)
                                 .getTransactionExecutionListeners())
                         .hasAtLeastOneElementOfType(EndedTransactions.class));
     }
@@ -113,7 +127,8 @@ class JdbcFencingAutoConfigurationTests {
     @Test
     void guardIsNotCreatedForAmbiguousDataSources() {
         withTwoDataSources("")
-                .run(applicationContext -> assertThat(applicationContext).hasNotFailed().doesNotHaveBean(JdbcFencingGuard.class));
+                .run(applicationContext ->
+                        assertThat(applicationContext).hasNotFailed().doesNotHaveBean(JdbcFencingGuard.class));
     }
 
     @Test
@@ -129,13 +144,16 @@ class JdbcFencingAutoConfigurationTests {
 
     @Test
     void customGuardReplacesTheDefault() {
-        embeddedDatabaseRunner.withBean("custom", JdbcFencingGuard.class, () -> new JdbcFencingGuard(h2DataSource("custom")))
-                .run(applicationContext ->
-                        assertThat(applicationContext).getBean(JdbcFencingGuard.class).isSameAs(applicationContext.getBean("custom")));
+        embeddedDatabaseRunner
+                .withBean("custom", JdbcFencingGuard.class, () -> new JdbcFencingGuard(h2DataSource("custom")))
+                .run(applicationContext -> assertThat(applicationContext)
+                        .getBean(JdbcFencingGuard.class)
+                        .isSameAs(applicationContext.getBean("custom")));
     }
 
     private ApplicationContextRunner withTwoDataSources(String selected) {
-        ApplicationContextRunner runner = contextRunner.withPropertyValues("coordination.jdbc.initialize-schema=always")
+        ApplicationContextRunner runner = contextRunner
+                .withPropertyValues("coordination.jdbc.initialize-schema=always")
                 .withBean("orders", DataSource.class, () -> h2DataSource("orders"))
                 .withBean("invoices", DataSource.class, () -> h2DataSource("invoices"));
         return selected.isEmpty() ? runner : runner.withPropertyValues("coordination.jdbc.data-source=" + selected);
@@ -143,8 +161,8 @@ class JdbcFencingAutoConfigurationTests {
 
     private static void checkToken(ApplicationContext applicationContext, long token) {
         transactionTemplate(applicationContext)
-                .executeWithoutResult(
-                        status -> applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(token)));
+                .executeWithoutResult(status ->
+                        applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(token)));
     }
 
     private static TransactionTemplate transactionTemplate(ApplicationContext applicationContext) {

@@ -31,8 +31,8 @@ class JdbcInboxAutoConfigurationTests {
             .withConfiguration(
                     AutoConfigurations.of(JdbcFencingAutoConfiguration.class, JdbcInboxAutoConfiguration.class));
 
-    private final ApplicationContextRunner embeddedDatabaseRunner = contextRunner.withPropertyValues(
-                    "spring.datasource.generate-unique-name=true")
+    private final ApplicationContextRunner embeddedDatabaseRunner = contextRunner
+            .withPropertyValues("spring.datasource.generate-unique-name=true")
             .withConfiguration(AutoConfigurations.of(
                     DataSourceAutoConfiguration.class,
                     DataSourceInitializationAutoConfiguration.class,
@@ -50,7 +50,8 @@ class JdbcInboxAutoConfigurationTests {
             inbox.handleOnce("board", MESSAGE, handled::incrementAndGet);
 
             assertThat(handled).hasValue(1);
-            assertThat(applicationContext.getBean(JdbcTemplate.class)
+            assertThat(applicationContext
+                            .getBean(JdbcTemplate.class)
                             .queryForObject("select receiver from coordination_inbox", String.class))
                     .isEqualTo("box-a");
         });
@@ -58,30 +59,40 @@ class JdbcInboxAutoConfigurationTests {
 
     @Test
     void tableNameIsConfigurable() {
-        embeddedDatabaseRunner.withPropertyValues("coordination.jdbc.inbox-table=handled").run(applicationContext -> {
-            applicationContext.getBean(Inbox.class).handleOnce("board", MESSAGE, () -> {});
-            assertThat(applicationContext.getBean(JdbcTemplate.class)
-                            .queryForObject("select count(*) from handled", Integer.class))
-                    .isEqualTo(1);
-        });
+        embeddedDatabaseRunner
+                .withPropertyValues("coordination.jdbc.inbox-table=handled")
+                .run(applicationContext -> {
+                    applicationContext.getBean(Inbox.class).handleOnce("board", MESSAGE, () -> {});
+                    assertThat(applicationContext
+                                    .getBean(JdbcTemplate.class)
+                                    .queryForObject("select count(*) from handled", Integer.class))
+                            .isEqualTo(1);
+                });
     }
 
     @Test
     void inboxRequiresExactlyOneTransactionManager() {
-        contextRunner.withBean("orders", DataSource.class, JdbcInboxAutoConfigurationTests::h2DataSource)
-                .run(applicationContext -> assertThat(applicationContext).hasNotFailed().doesNotHaveBean(Inbox.class));
-        embeddedDatabaseRunner.withBean("first", PlatformTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource()))
+        contextRunner
+                .withBean("orders", DataSource.class, JdbcInboxAutoConfigurationTests::h2DataSource)
+                .run(applicationContext ->
+                        assertThat(applicationContext).hasNotFailed().doesNotHaveBean(Inbox.class));
+        embeddedDatabaseRunner
+                .withBean("first", PlatformTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource()))
                 .withBean("second", PlatformTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource()))
-                .run(applicationContext -> assertThat(applicationContext).hasNotFailed().doesNotHaveBean(Inbox.class));
+                .run(applicationContext ->
+                        assertThat(applicationContext).hasNotFailed().doesNotHaveBean(Inbox.class));
     }
 
     @Test
     void customInboxReplacesTheDefault() {
-        embeddedDatabaseRunner.withBean("custom", JdbcInbox.class, () -> {
+        embeddedDatabaseRunner
+                .withBean("custom", JdbcInbox.class, () -> {
                     DataSource other = h2DataSource();
                     return new JdbcInbox(other, new JdbcTransactionManager(other), "box-a");
                 })
-                .run(applicationContext -> assertThat(applicationContext).getBean(Inbox.class).isSameAs(applicationContext.getBean("custom")));
+                .run(applicationContext -> assertThat(applicationContext)
+                        .getBean(Inbox.class)
+                        .isSameAs(applicationContext.getBean("custom")));
     }
 
     private static DataSource h2DataSource() {

@@ -66,7 +66,8 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void sweeperIsCreatedWithLazyInitialization() {
-        contextRunner.withInitializer(
+        contextRunner
+                .withInitializer(
                         app -> app.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
                 .run(app -> assertThat(app.getBeanFactory().containsSingleton("coordinationLockTableSweeper"))
                         .isTrue());
@@ -76,7 +77,8 @@ class JdbcLocksAutoConfigurationTests {
     @CsvSource({"local, 0", "jdbc, 1"})
     void startupUsesAtMostOneConnection(String store, int connections, @TempDir Path folder) {
         String database = "jdbc:h2:file:" + folder.resolve("shop");
-        ApplicationContextRunner application = contextRunner.withConfiguration(AutoConfigurations.of(
+        ApplicationContextRunner application = contextRunner
+                .withConfiguration(AutoConfigurations.of(
                         JdbcInboxAutoConfiguration.class,
                         JdbcFencingAutoConfiguration.class,
                         CoordinationStateAutoConfiguration.class,
@@ -110,7 +112,8 @@ class JdbcLocksAutoConfigurationTests {
     @Test
     void instancesSharingADatabaseExcludeEachOther() {
         ApplicationContextRunner sharedDatabaseRunner = contextRunner.withPropertyValues(urlProperty("shared"));
-        sharedDatabaseRunner.run(first -> sharedDatabaseRunner.withPropertyValues("coordination.node-id=there")
+        sharedDatabaseRunner.run(first -> sharedDatabaseRunner
+                .withPropertyValues("coordination.node-id=there")
                 .run(second -> {
                     DistributedLockManager firstLocks = first.getBean(DistributedLockManager.class);
                     DistributedLockManager secondLocks = second.getBean(DistributedLockManager.class);
@@ -134,15 +137,19 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void leaseHolderLeadsWithoutListedMembers() {
-        contextRunner.withPropertyValues(urlProperty("leads"), "coordination.election.groups.expiry.priority=1")
+        contextRunner
+                .withPropertyValues(urlProperty("leads"), "coordination.election.groups.expiry.priority=1")
                 .run(app -> Awaitility.await()
                         .until(() -> app.getBean(InstanceCoordinator.class).isLeader("expiry")));
     }
 
     @Test
     void leaseIsRenewedWhileTransactionHoldsOnlyConnection() {
-        contextRunner.withPropertyValues(
-                        urlProperty("one"), "spring.datasource.hikari.maximum-pool-size=1", "coordination.locks.lease=4s")
+        contextRunner
+                .withPropertyValues(
+                        urlProperty("one"),
+                        "spring.datasource.hikari.maximum-pool-size=1",
+                        "coordination.locks.lease=4s")
                 .run(app -> new TransactionTemplate(app.getBean(PlatformTransactionManager.class))
                         .executeWithoutResult(status -> {
                             Lease lease = app.getBean(DistributedLockManager.class)
@@ -203,7 +210,8 @@ class JdbcLocksAutoConfigurationTests {
     @Test
     void dedicatedLockDataSourceIsUsedDirectly() {
         AtomicInteger connectionCount = new AtomicInteger();
-        contextRunner.withPropertyValues("coordination.jdbc.data-source=forLocks")
+        contextRunner
+                .withPropertyValues("coordination.jdbc.data-source=forLocks")
                 .withBean(
                         "business",
                         DataSource.class,
@@ -246,7 +254,8 @@ class JdbcLocksAutoConfigurationTests {
                 return "jdbc:h2:mem:details;DB_CLOSE_DELAY=-1";
             }
         };
-        contextRunner.withPropertyValues(urlProperty("overridden"))
+        contextRunner
+                .withPropertyValues(urlProperty("overridden"))
                 .withBean(JdbcConnectionDetails.class, () -> details)
                 .run(app -> {
                     app.getBean(DistributedLockManager.class).run(SEAT, lease -> {});
@@ -262,7 +271,8 @@ class JdbcLocksAutoConfigurationTests {
     @ValueSource(strings = {"always", "never"})
     void unsupportedDatabaseIsRejectedBeforeCreatingTables(String initialization) {
         String database = "jdbc:hsqldb:mem:unsupported";
-        contextRunner.withConfiguration(
+        contextRunner
+                .withConfiguration(
                         AutoConfigurations.of(JdbcFencingAutoConfiguration.class, JdbcInboxAutoConfiguration.class))
                 .withPropertyValues(
                         "spring.datasource.url=" + database, "coordination.jdbc.initialize-schema=" + initialization)
@@ -280,7 +290,8 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void guardWorksOnDatabaseThatDoesNotSupportLocks() {
-        contextRunner.withConfiguration(AutoConfigurations.of(JdbcFencingAutoConfiguration.class))
+        contextRunner
+                .withConfiguration(AutoConfigurations.of(JdbcFencingAutoConfiguration.class))
                 .withPropertyValues("spring.datasource.url=jdbc:hsqldb:mem:guarded", "coordination.store=local")
                 .run(app -> new TransactionTemplate(app.getBean(PlatformTransactionManager.class))
                         .executeWithoutResult(status -> {
@@ -307,7 +318,8 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void unsupportedDatabaseModeFailsStartup() {
-        contextRunner.withPropertyValues(urlProperty("oracle") + ";MODE=Oracle")
+        contextRunner
+                .withPropertyValues(urlProperty("oracle") + ";MODE=Oracle")
                 .run(failedApp -> assertThat(failedApp)
                         .getFailure()
                         .rootCause()
@@ -318,7 +330,8 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void missingTableFailsStartup() {
-        contextRunner.withPropertyValues(urlProperty("missing"), "coordination.jdbc.initialize-schema=never")
+        contextRunner
+                .withPropertyValues(urlProperty("missing"), "coordination.jdbc.initialize-schema=never")
                 .run(failedApp -> assertThat(failedApp)
                         .getFailure()
                         .rootCause()

@@ -42,8 +42,8 @@ class JdbcOutboxAutoConfigurationTests {
                     JdbcOutboxAutoConfiguration.class,
                     DurableTopicsAutoConfiguration.class));
 
-    private final ApplicationContextRunner embeddedDatabaseRunner = contextRunner.withPropertyValues(
-                    "spring.datasource.generate-unique-name=true")
+    private final ApplicationContextRunner embeddedDatabaseRunner = contextRunner
+            .withPropertyValues("spring.datasource.generate-unique-name=true")
             .withConfiguration(AutoConfigurations.of(
                     DataSourceAutoConfiguration.class,
                     DataSourceInitializationAutoConfiguration.class,
@@ -53,7 +53,8 @@ class JdbcOutboxAutoConfigurationTests {
 
     @Test
     void durableMessageJoinsApplicationTransaction() {
-        embeddedDatabaseRunner.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
+        embeddedDatabaseRunner
+                .withBean(MeterRegistry.class, SimpleMeterRegistry::new)
                 .withBean(SalesListener.class)
                 .withPropertyValues("coordination.jdbc.outbox-table=letters")
                 .run(app -> {
@@ -90,7 +91,8 @@ class JdbcOutboxAutoConfigurationTests {
 
     @Test
     void outboxIsNotCreatedWithoutDurableTopic() {
-        embeddedDatabaseRunner.withPropertyValues("coordination.messages.topics.sales.publish=after-commit")
+        embeddedDatabaseRunner
+                .withPropertyValues("coordination.messages.topics.sales.publish=after-commit")
                 .run(app -> assertThat(app).hasNotFailed().doesNotHaveBean(Outbox.class));
     }
 
@@ -100,11 +102,10 @@ class JdbcOutboxAutoConfigurationTests {
                 .getFailure()
                 .rootCause()
                 .hasMessageContaining("Add spring-boot-starter-jdbc and set spring.datasource.url"));
-        embeddedDatabaseRunner.withPropertyValues("coordination.jdbc.initialize-schema=never")
-                .run(app -> assertThat(app)
-                        .getFailure()
-                        .rootCause()
-                        .hasMessageContaining("R__coordination_tables.sql"));
+        embeddedDatabaseRunner
+                .withPropertyValues("coordination.jdbc.initialize-schema=never")
+                .run(app ->
+                        assertThat(app).getFailure().rootCause().hasMessageContaining("R__coordination_tables.sql"));
     }
 
     static class SalesListener {

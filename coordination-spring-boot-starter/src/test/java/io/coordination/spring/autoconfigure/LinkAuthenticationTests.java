@@ -33,7 +33,8 @@ class LinkAuthenticationTests {
         certificates = new Certificates(folder);
         KeyStore trustedKey = certificates.key("ours");
         certificates.saveTrustStore("trust-ours", Certificates.createTrustStore(trustedKey));
-        certificates.saveTrustStore("trust-theirs", Certificates.createTrustStore(trustedKey, certificates.key("theirs")));
+        certificates.saveTrustStore(
+                "trust-theirs", Certificates.createTrustStore(trustedKey, certificates.key("theirs")));
     }
 
     @ParameterizedTest
@@ -56,7 +57,8 @@ class LinkAuthenticationTests {
         assertLinkedOnlyWithTrustedInstance(securedChannel, true, 2);
     }
 
-    private static void assertLinkedOnlyWithTrustedInstance(Channel securedChannel, boolean direct, int otherInstanceCount) {
+    private static void assertLinkedOnlyWithTrustedInstance(
+            Channel securedChannel, boolean direct, int otherInstanceCount) {
         StoreBackedInstances.eventually(() -> assertThat(securedChannel.members())
                 .hasSize(otherInstanceCount)
                 .allSatisfy(member -> {

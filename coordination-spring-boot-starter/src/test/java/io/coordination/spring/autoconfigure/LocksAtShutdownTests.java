@@ -110,7 +110,8 @@ class LocksAtShutdownTests {
 
         app.close();
 
-        assertThat(locks(start(lettuceConnectionFactory())).tryAcquire(EXPORT, NO_WAIT.withWaitAtMost(Duration.ofSeconds(4))))
+        assertThat(locks(start(lettuceConnectionFactory()))
+                        .tryAcquire(EXPORT, NO_WAIT.withWaitAtMost(Duration.ofSeconds(4))))
                 .isEmpty();
     }
 
@@ -126,7 +127,9 @@ class LocksAtShutdownTests {
                             app.close();
                             // Closing has cancelled this operation
                             Thread.interrupted();
-                            isStillHeld.set(otherInstanceLocks.tryAcquire(EXPORT, NO_WAIT).isEmpty());
+                            isStillHeld.set(otherInstanceLocks
+                                    .tryAcquire(EXPORT, NO_WAIT)
+                                    .isEmpty());
                             checked.countDown();
                             return "closed";
                         })
@@ -179,7 +182,9 @@ class LocksAtShutdownTests {
 
         job.get();
         assertThat(((Lifecycle) redis).isRunning()).isFalse();
-        assertThat(locks(start(lettuceConnectionFactory())).tryAcquire(EXPORT, NO_WAIT).map(Lease::closeAndWait))
+        assertThat(locks(start(lettuceConnectionFactory()))
+                        .tryAcquire(EXPORT, NO_WAIT)
+                        .map(Lease::closeAndWait))
                 .isPresent();
     }
 

@@ -54,14 +54,16 @@ class LostWakeUpsTests {
                 "localhost", RealRedis.connections().getPort());
         restricted.setUsername("silent");
         restricted.setPassword("secret");
-        assertWaiterAcquiresReleasedLock(CONTEXT_RUNNER.withPropertyValues("coordination.store=redis")
+        assertWaiterAcquiresReleasedLock(CONTEXT_RUNNER
+                .withPropertyValues("coordination.store=redis")
                 .withBean(RedisConnectionFactory.class, () -> new LettuceConnectionFactory(restricted)));
     }
 
     @Test
     void waiterPollsRedisCluster(@TempDir Path folder) throws IOException {
         try (RedisCluster cluster = new RedisCluster(folder)) {
-            assertWaiterAcquiresReleasedLock(CONTEXT_RUNNER.withPropertyValues("coordination.store=redis")
+            assertWaiterAcquiresReleasedLock(CONTEXT_RUNNER
+                    .withPropertyValues("coordination.store=redis")
                     .withBean(RedisConnectionFactory.class, cluster::connections));
         }
     }

@@ -92,7 +92,8 @@ class MessagePropertiesTests {
     }
 
     private void withBoundProperties(Consumer<MessageProperties> assertions, String... settings) {
-        contextRunner.withPropertyValues(settings)
+        contextRunner
+                .withPropertyValues(settings)
                 .run(app -> assertions.accept(
                         app.getBean(CoordinationProperties.class).messages()));
     }

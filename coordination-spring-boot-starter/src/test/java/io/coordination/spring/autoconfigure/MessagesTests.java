@@ -91,7 +91,8 @@ class MessagesTests {
                 String question = "question " + i;
                 assertThat(chatMessages.indexOf(question)).isNotNegative();
                 for (String other : Instances.VOTERS) {
-                    assertThat(chatMessages.indexOf(other + " answers " + question)).isGreaterThan(chatMessages.indexOf(question));
+                    assertThat(chatMessages.indexOf(other + " answers " + question))
+                            .isGreaterThan(chatMessages.indexOf(question));
                 }
             }
         }
@@ -105,7 +106,8 @@ class MessagesTests {
         for (String node : Instances.VOTERS) {
             MessageRecorder recorder = recorder(node);
             assertThat(recorder.sales).containsExactly(new Sale("A-12", 7));
-            await(node).untilAsserted(() -> assertThat(recorder.deadLetterEvents).hasSize(1));
+            await(node)
+                    .untilAsserted(() -> assertThat(recorder.deadLetterEvents).hasSize(1));
             DeadLetter letter = recorder.deadLetterEvents.get(0);
             assertThat(letter.id()).isEqualTo(id);
             assertThat(letter.attempts()).isEqualTo(2);
@@ -119,8 +121,8 @@ class MessagesTests {
     @Test
     void deadLetterIsRedeliveredOnlyOnRequestingInstance() throws Exception {
         publish("box-a", new Sale("cursed", 13));
-        await().until(() ->
-                Instances.VOTERS.stream().allMatch(node -> recorder(node).deadLetterEvents.size() == 1));
+        await().until(() -> Instances.VOTERS.stream()
+                .allMatch(node -> recorder(node).deadLetterEvents.size() == 1));
 
         instances
                 .instance("box-b")

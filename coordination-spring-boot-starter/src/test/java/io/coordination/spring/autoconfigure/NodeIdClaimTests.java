@@ -118,8 +118,9 @@ class NodeIdClaimTests {
 
         claim.start();
 
-        StoreBackedInstances.eventually(() ->
-                assertThat(registry.reserve("host", OTHER_CLAIMANT, HOUR).claimant()).isEqualTo(OTHER_CLAIMANT));
+        StoreBackedInstances.eventually(
+                () -> assertThat(registry.reserve("host", OTHER_CLAIMANT, HOUR).claimant())
+                        .isEqualTo(OTHER_CLAIMANT));
     }
 
     @Test

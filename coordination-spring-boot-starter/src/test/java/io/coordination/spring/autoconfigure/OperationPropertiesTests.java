@@ -135,7 +135,8 @@ class OperationPropertiesTests {
     }
 
     private void withBoundProperties(Consumer<OperationProperties> assertions, String... settings) {
-        contextRunner.withPropertyValues(settings)
+        contextRunner
+                .withPropertyValues(settings)
                 .run(app -> assertions.accept(
                         app.getBean(CoordinationProperties.class).operations()));
     }

@@ -32,7 +32,8 @@ class OptionalBeansTests {
 
     @Test
     void allBeansAreCreatedWithAllDependencies() {
-        contextRunner.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
+        contextRunner
+                .withBean(MeterRegistry.class, SimpleMeterRegistry::new)
                 .withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
                 .run(app -> assertThat(app)
                         .hasSingleBean(CoordinationEndpoint.class)
@@ -46,13 +47,14 @@ class OptionalBeansTests {
 
     @Test
     void noMetersWithoutMeterRegistry() {
-        contextRunner.run(app ->
-                assertThat(app).doesNotHaveBean(LockMeters.class).doesNotHaveBean(OperationMeters.class));
+        contextRunner.run(
+                app -> assertThat(app).doesNotHaveBean(LockMeters.class).doesNotHaveBean(OperationMeters.class));
     }
 
     @Test
     void unexposedEndpointKeepsNoHistory() {
-        contextRunner.withPropertyValues("management.endpoints.web.exposure.exclude=coordination")
+        contextRunner
+                .withPropertyValues("management.endpoints.web.exposure.exclude=coordination")
                 .run(app -> assertThat(app)
                         .doesNotHaveBean(CoordinationEndpoint.class)
                         .doesNotHaveBean(LockHistory.class)
@@ -61,23 +63,26 @@ class OptionalBeansTests {
 
     @Test
     void healthCanBeDisabled() {
-        contextRunner.withPropertyValues("management.health.coordination.enabled=false")
+        contextRunner
+                .withPropertyValues("management.health.coordination.enabled=false")
                 .run(app -> assertThat(app).doesNotHaveBean(HealthIndicator.class));
     }
 
     @Test
     void indicatorSettingOverridesHealthDefault() {
-        ApplicationContextRunner healthDisabledRunner = contextRunner.withPropertyValues("management.health.defaults.enabled=false");
+        ApplicationContextRunner healthDisabledRunner =
+                contextRunner.withPropertyValues("management.health.defaults.enabled=false");
         healthDisabledRunner.run(app -> assertThat(app).doesNotHaveBean(HealthIndicator.class));
-        healthDisabledRunner.withPropertyValues("management.health.coordination.enabled=true")
+        healthDisabledRunner
+                .withPropertyValues("management.health.coordination.enabled=true")
                 .run(app -> assertThat(app).hasSingleBean(HealthIndicator.class));
     }
 
     @Test
     void customIndicatorReplacesTheDefault() {
         HealthIndicator custom = () -> Health.unknown().build();
-        contextRunner.withBean("coordinationHealthIndicator", HealthIndicator.class, () -> custom)
-                .run(app ->
-                        assertThat(app).getBean(HealthIndicator.class).isSameAs(custom));
+        contextRunner
+                .withBean("coordinationHealthIndicator", HealthIndicator.class, () -> custom)
+                .run(app -> assertThat(app).getBean(HealthIndicator.class).isSameAs(custom));
     }
 }

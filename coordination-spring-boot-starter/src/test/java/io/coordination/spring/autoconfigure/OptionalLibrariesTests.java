@@ -91,7 +91,16 @@ class OptionalLibrariesTests {
     @Test
     void startsWithoutAnyOptionalLibrary() throws Exception {
         assertThat(runWithoutLibraries(List.of(
-                        ACTUATOR, MICROMETER, OBSERVATION, JDBC, WEB, REACTOR, JACKSON, CONTEXT_PROPAGATION, VALIDATION, ADAPTERS)))
+                        ACTUATOR,
+                        MICROMETER,
+                        OBSERVATION,
+                        JDBC,
+                        WEB,
+                        REACTOR,
+                        JACKSON,
+                        CONTEXT_PROPAGATION,
+                        VALIDATION,
+                        ADAPTERS)))
                 .contains(
                         "coordinationLockManagerLifecycle",
                         "coordinationOperationExecutorLifecycle",

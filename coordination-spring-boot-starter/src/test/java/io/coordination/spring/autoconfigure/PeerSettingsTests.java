@@ -89,14 +89,18 @@ class PeerSettingsTests {
                         StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
                         Map.of("COORDINATION_PEERS_PORT", "tcp://10.3.2.1:8090", "HUB_PORT", "" + port))));
         try (var app = application.run(
-                memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, "--coordination.peers.port=${HUB_PORT}")) {
+                memberArgument("box-a"),
+                "--coordination.node-id=box-a",
+                SECRET_ARGUMENT,
+                "--coordination.peers.port=${HUB_PORT}")) {
             assertThat(app.getBean(CoordinationProperties.class).peers().port()).isEqualTo(port);
         }
     }
 
     @Test
     void shortSecretIsRejectedWithoutBeingPrinted(CapturedOutput output) {
-        assertStartupFails(memberArgument("box-a"), "--coordination.node-id=box-a", "--coordination.peers.secret=hunter2");
+        assertStartupFails(
+                memberArgument("box-a"), "--coordination.node-id=box-a", "--coordination.peers.secret=hunter2");
 
         assertThat(output)
                 .contains("coordination.peers.secret", "at least 16 characters")
@@ -105,14 +109,19 @@ class PeerSettingsTests {
 
     @Test
     void workerMustNotBeListedAsMember(CapturedOutput output) {
-        assertStartupFails(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, "--coordination.peers.role=worker");
+        assertStartupFails(
+                memberArgument("box-a"),
+                "--coordination.node-id=box-a",
+                SECRET_ARGUMENT,
+                "--coordination.peers.role=worker");
 
         assertThat(output).contains("coordination.peers.role", "is a key of coordination.peers.members");
     }
 
     @Test
     void encryptedAddressesRequireSslBundle(CapturedOutput output) {
-        assertStartupFails("--coordination.peers.members.box-a=wss://a:8090", "--coordination.node-id=box-a", SECRET_ARGUMENT);
+        assertStartupFails(
+                "--coordination.peers.members.box-a=wss://a:8090", "--coordination.node-id=box-a", SECRET_ARGUMENT);
 
         assertThat(output).contains("coordination.peers.members[box-a]", "coordination.peers.ssl.bundle");
     }
@@ -130,7 +139,11 @@ class PeerSettingsTests {
 
     @Test
     void freshStartRequiresWorkersToBeDisabled(CapturedOutput output) {
-        assertStartupFails(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, "--coordination.peers.fresh=true");
+        assertStartupFails(
+                memberArgument("box-a"),
+                "--coordination.node-id=box-a",
+                SECRET_ARGUMENT,
+                "--coordination.peers.fresh=true");
 
         assertThat(output).contains("coordination.peers.fresh", "coordination.peers.workers=false");
     }
@@ -138,7 +151,9 @@ class PeerSettingsTests {
     @Test
     void nodeIdWithDotRequiresBrackets(CapturedOutput output) {
         assertStartupFails(
-                "--coordination.peers.members.box.a=ws://localhost:8090", "--coordination.node-id=box.a", SECRET_ARGUMENT);
+                "--coordination.peers.members.box.a=ws://localhost:8090",
+                "--coordination.node-id=box.a",
+                SECRET_ARGUMENT);
         assertThat(output).contains("coordination.peers.members.\"[box.a]\".");
 
         application()
@@ -154,7 +169,8 @@ class PeerSettingsTests {
         SpringApplication application = application();
         application.setDefaultProperties(Map.of("coordination.peers.members.dev-a", "ws://localhost:8090"));
 
-        assertThatThrownBy(() -> application.run(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT))
+        assertThatThrownBy(
+                        () -> application.run(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT))
                 .isInstanceOf(Exception.class);
 
         assertThat(output).contains("commandLineArgs=[box-a]", "defaultProperties=[dev-a]", "List all voters in one");
@@ -194,7 +210,10 @@ class PeerSettingsTests {
     void dataDirectoryOfAnotherInstanceIsRejected(CapturedOutput output, @TempDir Path directory) throws Exception {
         Path file = Files.createFile(directory.resolve("not-a-directory"));
         assertStartupFails(
-                memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, "--coordination.peers.data-directory=" + file);
+                memberArgument("box-a"),
+                "--coordination.node-id=box-a",
+                SECRET_ARGUMENT,
+                "--coordination.peers.data-directory=" + file);
 
         assertThat(output).contains("APPLICATION FAILED TO START").contains(file.toString());
 
@@ -202,7 +221,8 @@ class PeerSettingsTests {
         application()
                 .run(memberArgument("box-b"), "--coordination.node-id=box-b", SECRET_ARGUMENT, dataDirectoryArgument)
                 .close();
-        assertStartupFails(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, dataDirectoryArgument);
+        assertStartupFails(
+                memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, dataDirectoryArgument);
 
         assertThat(output).contains("belongs to box-b, but this instance is box-a");
     }

@@ -40,7 +40,7 @@ class PeersOverTlsTests {
     private static final List<String> VOTERS = List.of("box-a", "box-b");
 
     private static Certificates certificates;
-    private static Path trust;
+    private static Path trustStore;
 
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Map<String, ConfigurableApplicationContext> runningInstances = new TreeMap<>();
@@ -51,7 +51,7 @@ class PeersOverTlsTests {
         KeyStore a = certificates.key("box-a");
         KeyStore b = certificates.key("box-b");
         KeyStore unused = certificates.key("stranger");
-        trust = certificates.saveTrustStore("trust", Certificates.createTrustStore(a, b));
+        trustStore = certificates.saveTrustStore("trust", Certificates.createTrustStore(a, b));
     }
 
     @BeforeEach
@@ -71,8 +71,10 @@ class PeersOverTlsTests {
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> store(node).state() == PeerState.READY));
 
-        try (Lease lease =
-                runningInstances.get("box-a").getBean(DistributedLockManager.class).acquire(Resource.named("over tls"))) {
+        try (Lease lease = runningInstances
+                .get("box-a")
+                .getBean(DistributedLockManager.class)
+                .acquire(Resource.named("over tls"))) {
             lease.ensureHeld();
         }
     }
@@ -95,14 +97,19 @@ class PeersOverTlsTests {
     void renewedBundleIsUsed() {
         start("box-b", "stranger");
         start("box-a", "box-a");
-        SslBundle trusted = runningInstances.get("box-a").getBean(SslBundles.class).getBundle("links");
+        SslBundle trusted =
+                runningInstances.get("box-a").getBean(SslBundles.class).getBundle("links");
 
         runningInstances.get("box-b").getBean(SslBundleRegistry.class).updateBundle("links", trusted);
 
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
-                .until(() ->
-                        runningInstances.get("box-a").getBean(PeerChannel.class).counts().opened() > 0);
+                .until(() -> runningInstances
+                                .get("box-a")
+                                .getBean(PeerChannel.class)
+                                .counts()
+                                .opened()
+                        > 0);
     }
 
     private PeerLeaseStore store(String node) {
@@ -121,7 +128,8 @@ class PeersOverTlsTests {
         arguments.add("--coordination.peers.ssl.bundle=links");
         ports.forEach(
                 (member, port) -> arguments.add("--coordination.peers.members." + member + "=wss://localhost:" + port));
-        for (Map.Entry<String, Path> store : Map.of("keystore", certificates.file(certificate), "truststore", trust)
+        for (Map.Entry<String, Path> store : Map.of(
+                        "keystore", certificates.file(certificate), "truststore", trustStore)
                 .entrySet()) {
             String prefix = "--spring.ssl.bundle.jks.links." + store.getKey();
             arguments.add(prefix + ".location=file:" + store.getValue());

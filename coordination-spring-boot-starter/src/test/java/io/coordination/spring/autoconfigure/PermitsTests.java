@@ -49,7 +49,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 class PermitsTests {
 
-    private static final String EXPOSE_PAGE_ARGUMENT = "--management.endpoints.web.exposure.include=coordination,coordinationpage";
+    private static final String EXPOSE_PAGE_ARGUMENT =
+            "--management.endpoints.web.exposure.include=coordination,coordinationpage";
 
     @RegisterExtension
     final StoreBackedInstances cluster = new StoreBackedInstances();
@@ -92,7 +93,8 @@ class PermitsTests {
     @ParameterizedTest
     @ValueSource(strings = {"REDIS", "POSTGRESQL", "MARIADB"})
     void permitLimitHoldsUnderLoadOnTwoInstances(String store) throws Exception {
-        assertLimitHolds(List.of(cluster.start(store, List.of(Application.class)), cluster.start(store, List.of(Application.class))));
+        assertLimitHolds(List.of(
+                cluster.start(store, List.of(Application.class)), cluster.start(store, List.of(Application.class))));
     }
 
     @Test
@@ -136,7 +138,8 @@ class PermitsTests {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void permitMismatchIsReportedUntilOneInstanceLeaves(CapturedOutput output) {
-        ApplicationContext left = cluster.start("H2", List.of(Application.class), EXPOSE_PAGE_ARGUMENT, "--coordination.node-id=left");
+        ApplicationContext left =
+                cluster.start("H2", List.of(Application.class), EXPOSE_PAGE_ARGUMENT, "--coordination.node-id=left");
         ConfigurableApplicationContext right = cluster.start(
                 "H2",
                 List.of(Application.class),

@@ -116,7 +116,9 @@ final class PropertiesPage {
             Type type = Type.of(property.path("type").asString(""));
             List<String> cells = List.of(
                     "`" + name + type.nameSuffix() + "`",
-                    property.has("defaultValue") ? type.describeWithDefault(property.path("defaultValue")) : type.description(),
+                    property.has("defaultValue")
+                            ? type.describeWithDefault(property.path("defaultValue"))
+                            : type.description(),
                     property.path("description").asString(""));
             text.append("| ").append(String.join(" | ", cells)).append(" |\n");
         });

@@ -36,7 +36,10 @@ class TopicVariablesTests {
 
     @Test
     void environmentVariablesConfigureListener() {
-        application("topic: order.paid", VARIABLE_PREFIX + "ORDER_PAID_ATTEMPTS=2", VARIABLE_PREFIX + "ORDERPAID_FIRST_BACKOFF=1ms")
+        application(
+                        "topic: order.paid",
+                        VARIABLE_PREFIX + "ORDER_PAID_ATTEMPTS=2",
+                        VARIABLE_PREFIX + "ORDERPAID_FIRST_BACKOFF=1ms")
                 .withBean(FailingListener.class)
                 .run(context -> {
                     context.getBean(CrossInstanceSynchronizer.class).publish("order.paid", "7");
@@ -69,9 +72,11 @@ class TopicVariablesTests {
 
         application("topic: order-paid", variable, VARIABLE_PREFIX + "ORDER_PAID_TIMEOUT=1 min")
                 .withBean(FailingListener.class)
-                .run(context -> assertThat(isWrittenToOutbox(context, "order-paid")).isTrue());
+                .run(context ->
+                        assertThat(isWrittenToOutbox(context, "order-paid")).isTrue());
         application("coordination.messages.topics.orderPaid:", variable)
-                .run(context -> assertThat(isWrittenToOutbox(context, "orderPaid")).isTrue());
+                .run(context ->
+                        assertThat(isWrittenToOutbox(context, "orderPaid")).isTrue());
     }
 
     @Test

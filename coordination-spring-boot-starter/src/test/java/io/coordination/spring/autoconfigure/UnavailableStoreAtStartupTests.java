@@ -65,7 +65,8 @@ class UnavailableStoreAtStartupTests {
     @Test
     void databaseBecomesAvailableDuringStartup() throws Exception {
         assertLocksWorkOnceStoreStarts(
-                contextRunner.withPropertyValues("coordination.store=jdbc", "coordination.jdbc.initialize-schema=always")
+                contextRunner
+                        .withPropertyValues("coordination.store=jdbc", "coordination.jdbc.initialize-schema=always")
                         .withBean(DataSource.class, InitiallyUnavailableDataSource::new),
                 () -> () -> {});
     }
@@ -91,7 +92,8 @@ class UnavailableStoreAtStartupTests {
     @Test
     void locksWorkOnceRedisIsAvailable(CapturedOutput output) throws Exception {
         assertLocksWorkOnceStoreStarts(
-                contextRunner.withPropertyValues("coordination.store=redis")
+                contextRunner
+                        .withPropertyValues("coordination.store=redis")
                         .withBean(RedisConnectionFactory.class, () -> new LettuceConnectionFactory("localhost", port)),
                 () -> {
                     RedisServer server = new RedisServer(port);

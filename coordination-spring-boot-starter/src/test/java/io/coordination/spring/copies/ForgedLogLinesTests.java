@@ -106,7 +106,8 @@ class ForgedLogLinesTests {
                 .valueToTree(holder.getBean(CoordinationPageEndpoint.class).overview("seat"));
         String token = page.at("/locks/0/action/token").asString();
         eventually(() -> {
-            other.getBean(CoordinationPageEndpoint.class).act("release", "holder", target, token, new Operator(TEXT_WITH_LINE_BREAK));
+            other.getBean(CoordinationPageEndpoint.class)
+                    .act("release", "holder", target, token, new Operator(TEXT_WITH_LINE_BREAK));
             assertThat(output.getAll()).contains(SANITIZED + " requested release", "at the request of " + SANITIZED);
         });
     }

@@ -50,7 +50,9 @@ class ObservedInstancesTests {
 
         eventually(() -> assertThat(health().getDetails()).containsEntry("unreachable", List.of("other")));
         assertThat(health().getStatus()).isEqualTo(Status.UP);
-        assertThat(health().getDetails().get("problems")).asString().contains(UNREACHABLE_WARNING, "coordination.peers.secret");
+        assertThat(health().getDetails().get("problems"))
+                .asString()
+                .contains(UNREACHABLE_WARNING, "coordination.peers.secret");
         assertThat(pageProblems()).containsExactly("other cannot be reached by observer, although it is registered.");
         eventually(() -> assertThat(gaugeValues("peers.unreachable")).containsExactly(1.0));
 

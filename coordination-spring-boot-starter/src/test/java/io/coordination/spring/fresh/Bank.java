@@ -75,8 +75,8 @@ final class Bank {
      */
     final EntityManager secondEntityManager;
 
-    private final EntityManagerFactory first;
-    private final EntityManagerFactory second;
+    private final EntityManagerFactory firstFactory;
+    private final EntityManagerFactory secondFactory;
     private final EntityManagerFactory otherInstanceFactory;
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -144,10 +144,11 @@ final class Bank {
         HikariDataSource secondPool = database.pool(1);
         secondPool.setAutoCommit(false);
         otherInstanceFactory = entityManagerFactory(database.pool(2), Map.of("hibernate.hbm2ddl.auto", "update"));
-        first = createRecordingFactory(pool, Map.of("hibernate.cache.region.factory_class", new InMemoryRegionFactory()));
-        second = createRecordingFactory(secondPool, Map.of("hibernate.default_batch_fetch_size", 16));
-        entityManager = SharedEntityManagerCreator.createSharedEntityManager(first);
-        secondEntityManager = SharedEntityManagerCreator.createSharedEntityManager(second);
+        firstFactory = createRecordingFactory(
+                pool, Map.of("hibernate.cache.region.factory_class", new InMemoryRegionFactory()));
+        secondFactory = createRecordingFactory(secondPool, Map.of("hibernate.default_batch_fetch_size", 16));
+        entityManager = SharedEntityManagerCreator.createSharedEntityManager(firstFactory);
+        secondEntityManager = SharedEntityManagerCreator.createSharedEntityManager(secondFactory);
         start();
     }
 
@@ -156,9 +157,9 @@ final class Bank {
                 .registerShutdownHook(false)
                 .initializers((GenericApplicationContext beans) -> {
                     beans.registerBean(DataSource.class, () -> new DelegatingDataSource(pool));
-                    beans.registerBean(JpaTransactionManager.class, () -> new JpaTransactionManager(first));
-                    beans.registerBean("first", WebMvcConfigurer.class, () -> openInView(first));
-                    beans.registerBean("second", WebMvcConfigurer.class, () -> openInView(second));
+                    beans.registerBean(JpaTransactionManager.class, () -> new JpaTransactionManager(firstFactory));
+                    beans.registerBean("first", WebMvcConfigurer.class, () -> openInView(firstFactory));
+                    beans.registerBean("second", WebMvcConfigurer.class, () -> openInView(secondFactory));
                 })
                 .run("--server.address=127.0.0.1", "--server.port=0", "--coordination.election.groups.bank.priority=0");
         service = application.getBean(Service.class);
@@ -177,13 +178,16 @@ final class Bank {
     static EntityManagerFactory entityManagerFactory(DataSource dataSource, Map<String, Object> settings) {
         LocalContainerEntityManagerFactoryBean entityManagerFactory = new LocalContainerEntityManagerFactoryBean();
         entityManagerFactory.setDataSource(dataSource);
-        entityManagerFactory.setManagedTypes(PersistenceManagedTypes.of(Stream.concat(Model.TYPES.stream(), RareMappings.TYPES.stream())
-                .map(Class::getName)
-                .toArray(String[]::new)));
+        entityManagerFactory.setManagedTypes(
+                PersistenceManagedTypes.of(Stream.concat(Model.TYPES.stream(), RareMappings.TYPES.stream())
+                        .map(Class::getName)
+                        .toArray(String[]::new)));
         entityManagerFactory.setSharedCacheMode(SharedCacheMode.ENABLE_SELECTIVE);
         entityManagerFactory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
         entityManagerFactory.setJpaPropertyMap(settings);
-        entityManagerFactory.getJpaPropertyMap().put("hibernate.type.json_format_mapper", new RareMappings.JsonFormatMapper());
+        entityManagerFactory
+                .getJpaPropertyMap()
+                .put("hibernate.type.json_format_mapper", new RareMappings.JsonFormatMapper());
         entityManagerFactory.afterPropertiesSet();
         return Objects.requireNonNull(entityManagerFactory.getObject());
     }

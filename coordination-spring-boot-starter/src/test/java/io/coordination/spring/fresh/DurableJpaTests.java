@@ -82,7 +82,8 @@ class DurableJpaTests {
     void verdictIsCommittedAtomicallyWithEntities(Database database) throws Exception {
         ExecutorService executor = Executors.newFixedThreadPool(20);
         try (HikariDataSource pool = database.pool(2);
-                EntityManagerFactory entityManagerFactory = Bank.entityManagerFactory(pool, Map.of("hibernate.hbm2ddl.auto", "update"));
+                EntityManagerFactory entityManagerFactory =
+                        Bank.entityManagerFactory(pool, Map.of("hibernate.hbm2ddl.auto", "update"));
                 ConfigurableApplicationContext application = start(pool, entityManagerFactory)) {
             Shop shop = application.getBean(Shop.class);
             TransactionTemplate transaction = application.getBean(TransactionTemplate.class);
@@ -94,7 +95,9 @@ class DurableJpaTests {
             assertThatExceptionOfType(DataIntegrityViolationException.class)
                     .isThrownBy(() -> shop.open(failingId, firstId));
             assertThat(shop.refunds()).containsExactly(failingId);
-            assertThat(shop.open(failingId, failingId)).as("the id is free again").isEqualTo(failingId);
+            assertThat(shop.open(failingId, failingId))
+                    .as("the id is free again")
+                    .isEqualTo(failingId);
 
             List<Callable<Long>> calls = LongStream.generate(IDS::incrementAndGet)
                     .limit(60)
@@ -124,8 +127,12 @@ class DurableJpaTests {
                 .registerShutdownHook(false)
                 .initializers((GenericApplicationContext beans) -> {
                     beans.registerBean(DataSource.class, () -> pool, bean -> bean.setDestroyMethodName(""));
-                    beans.registerBean(EntityManagerFactory.class, () -> entityManagerFactory, bean -> bean.setDestroyMethodName(""));
-                    beans.registerBean(JpaTransactionManager.class, () -> new JpaTransactionManager(entityManagerFactory));
+                    beans.registerBean(
+                            EntityManagerFactory.class,
+                            () -> entityManagerFactory,
+                            bean -> bean.setDestroyMethodName(""));
+                    beans.registerBean(
+                            JpaTransactionManager.class, () -> new JpaTransactionManager(entityManagerFactory));
                 })
                 .run("--coordination.jdbc.initialize-schema=always", "--coordination.operations.concurrency=32");
     }

@@ -94,7 +94,8 @@ class FreshEntitiesTests {
         bank.runInRequest(() -> {
             bank.inTransaction(() -> bank.entityManager.find(Customer.class, saved.id));
             bank.runOnOtherInstance(other -> other.find(Customer.class, saved.id).biography += ", grew");
-            bank.service.runLocked(saved.id, () -> bank.entityManager.find(Customer.class, saved.id).biography += ", paid");
+            bank.service.runLocked(
+                    saved.id, () -> bank.entityManager.find(Customer.class, saved.id).biography += ", paid");
         });
         bank.runOnOtherInstance(other ->
                 assertThat(other.find(Customer.class, saved.id).biography).isEqualTo("Born, grew, paid"));

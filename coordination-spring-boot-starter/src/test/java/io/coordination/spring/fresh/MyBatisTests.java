@@ -25,8 +25,8 @@ class MyBatisTests {
         var configuration = new org.apache.ibatis.session.Configuration(
                 new Environment("bank", new SpringManagedTransactionFactory(), bank.pool));
         configuration.addMapper(WalletMapper.class);
-        WalletMapper mapper =
-                new SqlSessionTemplate(new SqlSessionFactoryBuilder().build(configuration)).getMapper(WalletMapper.class);
+        WalletMapper mapper = new SqlSessionTemplate(new SqlSessionFactoryBuilder().build(configuration))
+                .getMapper(WalletMapper.class);
         bank.inTransaction(() -> {
             mapper.balance(id);
             bank.withCommittedWallet(id, wallet -> wallet.balance = 10);

@@ -64,7 +64,8 @@ class RefreshCostTests {
     }
 
     private static boolean isConnected(EntityManager entityManager) {
-        return entityManager.unwrap(SessionImplementor.class)
+        return entityManager
+                .unwrap(SessionImplementor.class)
                 .getJdbcCoordinator()
                 .getLogicalConnection()
                 .isPhysicallyConnected();

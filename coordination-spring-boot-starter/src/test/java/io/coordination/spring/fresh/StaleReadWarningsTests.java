@@ -58,8 +58,8 @@ class StaleReadWarningsTests {
             });
         }
         assertThat(log)
-                .containsOnlyOnce(
-                        "Payments.first may read stale data under the lock wallet. An entity of type " + Wallet.class.getName())
+                .containsOnlyOnce("Payments.first may read stale data under the lock wallet. An entity of type "
+                        + Wallet.class.getName())
                 .containsOnlyOnce("Payments.second may read stale data under the lock wallet. The collection")
                 .contains("Change it only inside the lock.");
     }

@@ -75,10 +75,10 @@ class CronTimesTests {
 
         assertThat(transitions).hasSizeGreaterThan(1);
         for (Instant transition : transitions) {
-            TIME_OF_DAY_EXPRESSIONS.forEach(
-                    (cron, matches) -> assertNextTimesMatch(cron, zone, transition, firstReachedInstants(matches, zone, transition)));
-            HOURLY_EXPRESSIONS.forEach(
-                    (cron, matches) -> assertNextTimesMatch(cron, zone, transition, matchingInstants(matches, zone, transition)));
+            TIME_OF_DAY_EXPRESSIONS.forEach((cron, matches) ->
+                    assertNextTimesMatch(cron, zone, transition, firstReachedInstants(matches, zone, transition)));
+            HOURLY_EXPRESSIONS.forEach((cron, matches) ->
+                    assertNextTimesMatch(cron, zone, transition, matchingInstants(matches, zone, transition)));
         }
     }
 
@@ -102,7 +102,9 @@ class CronTimesTests {
         NavigableSet<Instant> times = new TreeSet<>();
         LocalDateTime nextLocalTime = LocalDateTime.ofInstant(steps.get(0), zone);
         for (Instant time : steps) {
-            for (; !nextLocalTime.isAfter(LocalDateTime.ofInstant(time, zone)); nextLocalTime = nextLocalTime.plus(STEP)) {
+            for (;
+                    !nextLocalTime.isAfter(LocalDateTime.ofInstant(time, zone));
+                    nextLocalTime = nextLocalTime.plus(STEP)) {
                 if (matches.test(nextLocalTime)) {
                     times.add(time);
                 }
@@ -111,7 +113,8 @@ class CronTimesTests {
         return times;
     }
 
-    private static void assertNextTimesMatch(String expression, ZoneId zone, Instant transition, NavigableSet<Instant> expected) {
+    private static void assertNextTimesMatch(
+            String expression, ZoneId zone, Instant transition, NavigableSet<Instant> expected) {
         Schedule.Cron cron = CronTimes.of(expression, zone, ZoneOffset.UTC);
         for (Instant step : steps(transition, Duration.ofHours(4))) {
             for (Instant after : List.of(step.minusSeconds(1), step.minusMillis(1), step, step.plusMillis(1))) {

@@ -180,7 +180,9 @@ class JobAdviceTests {
         }
 
         private Mono<Boolean> failOnRelease(String job) {
-            return record(job).then(Mono.fromFuture(runs.whenReleased(job))).then(Mono.error(new IllegalStateException()));
+            return record(job)
+                    .then(Mono.fromFuture(runs.whenReleased(job)))
+                    .then(Mono.error(new IllegalStateException()));
         }
 
         @Daily("mono")

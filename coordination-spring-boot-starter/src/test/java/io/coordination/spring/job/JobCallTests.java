@@ -255,7 +255,8 @@ class JobCallTests {
         runs.awaitRuns("longWithCatchUp", 3);
 
         List<Instant> ticksWithoutCatchUp = runs.tickTimes("long");
-        assertThat(ticksWithoutCatchUp.get(1)).isAfter(ticksWithoutCatchUp.get(0).plusSeconds(2));
+        assertThat(ticksWithoutCatchUp.get(1))
+                .isAfter(ticksWithoutCatchUp.get(0).plusSeconds(2));
         Instant first = runs.tickTimes("longWithCatchUp").get(0);
         assertThat(runs.tickTimes("longWithCatchUp")).startsWith(first, first.plusSeconds(1), first.plusSeconds(2));
         assertThat(runs.runsOf("longWithCatchUp").get(1).tick().cause()).isEqualTo(JobTick.Cause.CATCH_UP);

@@ -110,7 +110,8 @@ class JobOutageTests {
                         .limit(ticks.size())
                         .toList());
         eventually(() -> assertThat(second.history("proceeding"))
-                .anyMatch(run -> run.tick().time().isAfter(reconnectedAt) && run.outcome() == JobRun.Outcome.SUCCEEDED));
+                .anyMatch(
+                        run -> run.tick().time().isAfter(reconnectedAt) && run.outcome() == JobRun.Outcome.SUCCEEDED));
     }
 
     static class Frequent extends RecordingBean {

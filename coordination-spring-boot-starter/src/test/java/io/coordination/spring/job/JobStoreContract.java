@@ -50,7 +50,8 @@ public abstract class JobStoreContract {
     }
 
     private boolean write(long expectedVersion, String state, String history) {
-        return store.replace(List.of(change(job, expectedVersion, state, history))).contains(job);
+        return store.replace(List.of(change(job, expectedVersion, state, history)))
+                .contains(job);
     }
 
     private Map<String, Row> rows(String... jobNames) {

@@ -61,7 +61,11 @@ class JobTableTests {
 
     private JobInstance start(Class<?> beanClass, String user, String property) {
         return instances.start(
-                "H2", List.of(beanClass), "spring.datasource.url=" + url, "spring.datasource.username=" + user, property);
+                "H2",
+                List.of(beanClass),
+                "spring.datasource.url=" + url,
+                "spring.datasource.username=" + user,
+                property);
     }
 
     private void runScript(String script) {

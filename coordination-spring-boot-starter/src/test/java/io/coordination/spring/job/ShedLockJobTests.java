@@ -121,7 +121,9 @@ class ShedLockJobTests {
                 .extracting(RecordedRuns.Run::instance)
                 .containsExactly("a", "b");
         for (String task : List.of("direct", "expression", "elsewhere")) {
-            assertThat(runs.awaitRuns(task, 1)).extracting(RecordedRuns.Run::tick).containsOnlyNulls();
+            assertThat(runs.awaitRuns(task, 1))
+                    .extracting(RecordedRuns.Run::tick)
+                    .containsOnlyNulls();
         }
     }
 

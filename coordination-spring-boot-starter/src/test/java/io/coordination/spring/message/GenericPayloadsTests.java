@@ -45,8 +45,9 @@ class GenericPayloadsTests {
     private static final JsonMapper PLAIN_MAPPER = JsonMapper.shared();
 
     private final PayloadCodec codec = jacksonVersion().payloadCodec();
-    private final List<PayloadCodec> readers =
-            Arrays.stream(JacksonVersion.values()).map(JacksonVersion::payloadCodec).toList();
+    private final List<PayloadCodec> readers = Arrays.stream(JacksonVersion.values())
+            .map(JacksonVersion::payloadCodec)
+            .toList();
 
     JacksonVersion jacksonVersion() {
         return JacksonVersion.JACKSON_3;
@@ -96,7 +97,8 @@ class GenericPayloadsTests {
     void plainMapperReadsEveryContainer() throws Exception {
         for (TypedPayload payload :
                 new TypedPayload(new ObjectWrapped.One(1), ObjectWrapped.class).wrapInEveryContainer()) {
-            assertThat(PLAIN_MAPPER.<Object>readValue(json(payload.value()), PLAIN_MAPPER.constructType(payload.type())))
+            assertThat(PLAIN_MAPPER.<Object>readValue(
+                            json(payload.value()), PLAIN_MAPPER.constructType(payload.type())))
                     .usingRecursiveComparison()
                     .isEqualTo(payload.value());
         }
@@ -158,7 +160,8 @@ class GenericPayloadsTests {
     void listenerWithItsOwnTypeIgnoresTheTypeId() throws Exception {
         record ListenerCard(String number) {}
 
-        assertThat(codec.read(codec.write(new Envelope<>(new Card("17"))), genericType(Envelope.class, ListenerCard.class)))
+        assertThat(codec.read(
+                        codec.write(new Envelope<>(new Card("17"))), genericType(Envelope.class, ListenerCard.class)))
                 .isEqualTo(new Envelope<>(new ListenerCard("17")));
     }
 
@@ -307,7 +310,8 @@ class GenericPayloadsTests {
         @Override
         public void serializeWithType(
                 Voucher voucher, JsonGenerator json, SerializationContext context, TypeSerializer typeSerializer) {
-            var id = typeSerializer.writeTypePrefix(json, context, typeSerializer.typeId(voucher, JsonToken.START_OBJECT));
+            var id = typeSerializer.writeTypePrefix(
+                    json, context, typeSerializer.typeId(voucher, JsonToken.START_OBJECT));
             json.writeStringProperty("code", voucher.code());
             typeSerializer.writeTypeSuffix(json, context, id);
         }

@@ -174,7 +174,8 @@ class JacksonVersionsTests {
 
     @Test
     void calendarHasTheSameFingerprintInBothVersions() {
-        Calendar calendar = new Calendar.Builder().setInstant(INSTANT.toEpochMilli()).build();
+        Calendar calendar =
+                new Calendar.Builder().setInstant(INSTANT.toEpochMilli()).build();
 
         assertThat(VALUE_CODECS.stream()
                         .map(valueCodec -> valueCodec.fingerprint(List.of(calendar)))

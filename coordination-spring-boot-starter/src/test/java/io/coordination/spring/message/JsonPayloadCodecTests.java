@@ -88,7 +88,8 @@ class JsonPayloadCodecTests {
                                 com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE),
                         builder -> builder.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE));
 
-        assertThat(new String(snakeCaseCodec.write(new Row(7)), StandardCharsets.UTF_8)).isEqualTo("{\"row_number\":7}");
+        assertThat(new String(snakeCaseCodec.write(new Row(7)), StandardCharsets.UTF_8))
+                .isEqualTo("{\"row_number\":7}");
     }
 
     @Test
@@ -106,7 +107,8 @@ class JsonPayloadCodecTests {
         byte[] wrapped = ("[\"" + rowClassName + "\", {\"rowNumber\": 7}]").getBytes(StandardCharsets.UTF_8);
         byte[] annotated = codec.write(new Named(7));
 
-        assertThat(defaultTypingCodec.read(wrapped, Object.class)).isEqualTo(List.of(rowClassName, Map.of("rowNumber", 7)));
+        assertThat(defaultTypingCodec.read(wrapped, Object.class))
+                .isEqualTo(List.of(rowClassName, Map.of("rowNumber", 7)));
         assertThat(new String(annotated, StandardCharsets.UTF_8)).contains(Named.class.getName());
         assertThatThrownBy(() -> codec.read(annotated, NamedByClass.class)).isInstanceOf(failureType());
     }

@@ -32,7 +32,8 @@ class AnnotatedMethodHintsTests {
         context.register(Beans.class);
         var classNameGenerator = new ClassNameGenerator(ClassName.get(Beans.class));
         new ApplicationContextAotGenerator()
-                .processAheadOfTime(context, new DefaultGenerationContext(classNameGenerator, new InMemoryGeneratedFiles(), hints));
+                .processAheadOfTime(
+                        context, new DefaultGenerationContext(classNameGenerator, new InMemoryGeneratedFiles(), hints));
     }
 
     @Test

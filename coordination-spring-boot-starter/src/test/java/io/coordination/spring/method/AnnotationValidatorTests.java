@@ -42,7 +42,8 @@ class AnnotationValidatorTests {
                 "Unreachable.privateMethod(): a private method",
                 "Unreachable.staticMethod(): a static method",
                 "Unreachable.finalMethod(): a final method");
-        assertProblems(withLazyInitialization(LockContext.with(FinalClass.class)), "FinalClass.run(): the class is final");
+        assertProblems(
+                withLazyInitialization(LockContext.with(FinalClass.class)), "FinalClass.run(): the class is final");
     }
 
     @Test
@@ -50,7 +51,9 @@ class AnnotationValidatorTests {
         ApplicationContextRunner withJdkProxies =
                 LockContext.with(Named.class).withPropertyValues("spring.aop.proxy-target-class=false");
         assertProblems(withJdkProxies, "Named.notInTheInterface(): the bean has an interface-based proxy");
-        assertProblems(withLazyInitialization(withJdkProxies), "Named.notInTheInterface(): the bean has an interface-based proxy");
+        assertProblems(
+                withLazyInitialization(withJdkProxies),
+                "Named.notInTheInterface(): the bean has an interface-based proxy");
         assertProblems(LockContext.with(Named.class));
         assertProblems(LockContext.with(Desk.class).withPropertyValues("spring.aop.proxy-target-class=false"));
     }
@@ -158,7 +161,8 @@ class AnnotationValidatorTests {
     @Test
     void listenersAreNotifiedOfEachNameOnce() {
         LockContext.with(Valid.class, RecordingNameListener.class, ValidKeys.class)
-                .run(app -> assertThat(app.getBean(RecordingNameListener.class).names).containsExactly("good", "valid"));
+                .run(app -> assertThat(app.getBean(RecordingNameListener.class).names)
+                        .containsExactly("good", "valid"));
     }
 
     private static ApplicationContextRunner withLazyInitialization(ApplicationContextRunner runner) {

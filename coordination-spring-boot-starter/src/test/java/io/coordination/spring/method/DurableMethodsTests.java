@@ -166,7 +166,9 @@ class DurableMethodsTests {
                                 jdbc.queryForObject("select count(*) from coordination_operation_end", Long.class));
                     }
                 }));
-        assertThat(endRowCountsBeforeCommit).as("end rows of the step and the root").containsExactly(2L);
+        assertThat(endRowCountsBeforeCommit)
+                .as("end rows of the step and the root")
+                .containsExactly(2L);
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> outer.runNonDurable(order(2), () -> {

@@ -173,7 +173,8 @@ class LockKeyTests {
     void placeholdersAreResolved() {
         LockContext.with(Shop.class, Regions.class)
                 .withPropertyValues("shop.region=north")
-                .run(app -> assertThat(app.getBean(Shop.class).keyFromPlaceholder(7)).isEqualTo("north-7"));
+                .run(app -> assertThat(app.getBean(Shop.class).keyFromPlaceholder(7))
+                        .isEqualTo("north-7"));
     }
 
     @Test

@@ -29,7 +29,8 @@ class LockSettingsTests {
                 .isEqualTo(THREE_SECONDS);
         assertThat(configured.resolveSettings("named", allSettings(TWO_SECONDS)).maximumHold())
                 .isEqualTo(TWO_SECONDS);
-        assertThat(configured.resolveSettings("other", lease(TWO_SECONDS)).lease()).isEqualTo(TWO_SECONDS);
+        assertThat(configured.resolveSettings("other", lease(TWO_SECONDS)).lease())
+                .isEqualTo(TWO_SECONDS);
         assertThat(configured.resolveSettings("other", lease(TWO_SECONDS)).maximumHold())
                 .isEqualTo(ONE_SECOND);
         assertThat(configured.resolveSettings("other", LockSettings.NONE)).isEqualTo(allSettings(ONE_SECOND));
@@ -44,7 +45,8 @@ class LockSettingsTests {
         assertThat(withInterval.withDefaults(withWait).waitAtMost()).isNull();
         assertThat(LockSettings.NONE.withDefaults(withWait).waitAtMost()).isEqualTo(THREE_SECONDS);
         assertThat(withWait.withDefaults(withRetries).waitAtMost()).isEqualTo(THREE_SECONDS);
-        assertThat(withRetries.withDefaults(LockOptions.defaults().withWaitAtMost(THREE_SECONDS))
+        assertThat(withRetries
+                        .withDefaults(LockOptions.defaults().withWaitAtMost(THREE_SECONDS))
                         .waitAtMost())
                 .isNull();
     }

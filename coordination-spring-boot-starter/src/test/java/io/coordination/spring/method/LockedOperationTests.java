@@ -139,7 +139,8 @@ class LockedOperationTests {
     @Test
     void lockedMonoCanNestOperationsWithSameLock() {
         run((app, sales, locks, executor) -> {
-            assertThat(sales.sellReactively("1", () -> sales.sellOrSkipMono("1")).block(Duration.ofSeconds(30)))
+            assertThat(sales.sellReactively("1", () -> sales.sellOrSkipMono("1"))
+                            .block(Duration.ofSeconds(30)))
                     .isEqualTo("ran");
             assertThat(app.getBean(LockingService.class)
                             .runLockedMono("1", () -> sales.sellOrSkipMono("1"))
@@ -167,7 +168,7 @@ class LockedOperationTests {
             assertThatThrownBy(() -> sales.sellInTransaction(
                             () -> time.expire(locks.current().orElseThrow())))
                     .isInstanceOf(LeaseLostException.class);
-            assertThat(sales.sold()).isZero();
+            assertThat(sales.soldCount()).isZero();
             // The caller is notified immediately. The rollback runs on another thread, and the lock is released
             // afterward.
             await().untilAsserted(() -> {
@@ -192,7 +193,7 @@ class LockedOperationTests {
             });
             assertThat(locks.locks()).isEmpty();
             assertThat(locks.current()).isEmpty();
-            assertThat(sales.sold()).isEqualTo(2);
+            assertThat(sales.soldCount()).isEqualTo(2);
         });
     }
 
@@ -207,7 +208,7 @@ class LockedOperationTests {
                         time.expire(locks.current().orElseThrow());
                     }))
                     .isInstanceOf(LeaseLostException.class);
-            assertThat(sales.sold()).isZero();
+            assertThat(sales.soldCount()).isZero();
         });
     }
 
@@ -331,7 +332,7 @@ class LockedOperationTests {
             afterInsert.run();
         }
 
-        Integer sold() {
+        Integer soldCount() {
             return jdbc.queryForObject("select count(*) from sale", Integer.class);
         }
     }

@@ -29,7 +29,16 @@ class NumberKeyTests {
                     1.5f,
                     Optional.of(decimal("1.500")),
                     new PriceEntity(decimal("1.50")));
-            assertKey(service, "100", decimal("1E+2"), decimal("100.00"), 100, 100L, 100.0, 100f, BigInteger.valueOf(100));
+            assertKey(
+                    service,
+                    "100",
+                    decimal("1E+2"),
+                    decimal("100.00"),
+                    100,
+                    100L,
+                    100.0,
+                    100f,
+                    BigInteger.valueOf(100));
             assertKey(service, "0", decimal("0.00"), decimal("0E+7"), 0.0, -0.0, -0f, 0);
             assertKey(service, "-0.1", decimal("-0.10"), -0.1, -0.1f);
             assertKey(service, "0.0001", decimal("0.00010"), 1e-4);

@@ -30,11 +30,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 class OperationTransactionTests {
 
     private static final List<Named<BiConsumer<AssertableApplicationContext, Runnable>>> TRANSACTIONS = List.of(
-            Named.of("@Transactional", (app, work) -> app.getBean(TransactionalService.class).inTransaction(work)),
+            Named.of(
+                    "@Transactional",
+                    (app, work) -> app.getBean(TransactionalService.class).inTransaction(work)),
             Named.of(
                     "a new transaction within another",
                     (app, work) -> app.getBean(TransactionalService.class)
-                            .inTransaction(() -> app.getBean(TransactionalService.class).inNewTransaction(work))),
+                            .inTransaction(() ->
+                                    app.getBean(TransactionalService.class).inNewTransaction(work))),
             Named.of(
                     "TransactionTemplate",
                     (app, work) -> new TransactionTemplate(app.getBean(PlatformTransactionManager.class))
@@ -101,8 +104,8 @@ class OperationTransactionTests {
                 app -> {
                     Accounts accounts = app.getBean(Accounts.class);
                     assertThatIllegalStateException()
-                            .isThrownBy(
-                                    () -> app.getBean(TransactionalService.class).inTransaction(() -> accounts.charge("1", true)));
+                            .isThrownBy(() -> app.getBean(TransactionalService.class)
+                                    .inTransaction(() -> accounts.charge("1", true)));
                     await().untilAsserted(() -> assertThat(accounts.refunds()).hasSize(1));
                 },
                 "spring.datasource.hikari.maximum-pool-size=1");

@@ -39,9 +39,12 @@ class OperationWithOtherAdviceTests {
                     worker.transactional();
                     assertThat(worker.events())
                             .containsExactly(
-                                    "transactional:before the transaction", "in a transaction", "committed within the operation");
+                                    "transactional:before the transaction",
+                                    "in a transaction",
+                                    "committed within the operation");
                     assertThatThrownBy(worker::failInTransaction).hasMessage("failed");
-                    assertThat(worker.events()).endsWith("rolled back within the operation", "undone, in a transaction: false");
+                    assertThat(worker.events())
+                            .endsWith("rolled back within the operation", "undone, in a transaction: false");
                 });
     }
 

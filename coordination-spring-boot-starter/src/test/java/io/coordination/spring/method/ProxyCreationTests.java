@@ -54,7 +54,8 @@ class ProxyCreationTests {
     @Test
     void methodRunsUnderLockInLazyBean() {
         LockContext.with(LazyLockedBean.class)
-                .run(app -> assertThat(app.getBean(LazyLockedBean.class).isLockHeld()).isTrue());
+                .run(app -> assertThat(app.getBean(LazyLockedBean.class).isLockHeld())
+                        .isTrue());
     }
 
     @Test

@@ -295,7 +295,9 @@ class ProxyKindsTests {
         @Bean
         AnnotatedOrderHandler client(CallRecorder calls) {
             return (AnnotatedOrderHandler) Proxy.newProxyInstance(
-                    getClass().getClassLoader(), new Class<?>[] {AnnotatedOrderHandler.class}, (proxy, method, arguments) -> {
+                    getClass().getClassLoader(),
+                    new Class<?>[] {AnnotatedOrderHandler.class},
+                    (proxy, method, arguments) -> {
                         if (method.getDeclaringClass() == Object.class) {
                             return method.invoke(calls, arguments);
                         }

@@ -261,7 +261,9 @@ class ReactiveCallTests {
         LockContext.with(Feed.class, OffsetTimeSource.class).run(app -> {
             assertThat(app).hasNotFailed();
             scenario.run(
-                    app.getBean(Feed.class), app.getBean(DistributedLockManager.class), app.getBean(OffsetTimeSource.class));
+                    app.getBean(Feed.class),
+                    app.getBean(DistributedLockManager.class),
+                    app.getBean(OffsetTimeSource.class));
         });
     }
 

@@ -80,7 +80,8 @@ class SeveralLocksCallTests {
     void subscriptionReentersKeysOfEnclosingSubscription() {
         run((bank, locks) -> {
             Mono<Integer> count = Mono.fromSupplier(() -> heldResources(locks).size());
-            assertThat(bank.transferReactive("a", "b", bank.transferReactive("b", "c", count)).block())
+            assertThat(bank.transferReactive("a", "b", bank.transferReactive("b", "c", count))
+                            .block())
                     .isEqualTo(3);
             assertThat(bank.transferReactive("a", "b", bank.transferReactiveOperation("c", "b", count))
                             .block())
@@ -94,7 +95,8 @@ class SeveralLocksCallTests {
     @Test
     void cancelingWaitingSubscriptionReleasesAcquiredLocks() {
         run((bank, locks) -> {
-            Lease otherLease = locks.acquireAsync(ACCOUNT_B, LockOptions.defaults()).join();
+            Lease otherLease =
+                    locks.acquireAsync(ACCOUNT_B, LockOptions.defaults()).join();
             Disposable waiting = bank.transferReactive("a", "b", Mono.just(1)).subscribe();
             assertThat(heldResources(locks)).containsExactlyInAnyOrder(ACCOUNT_A, ACCOUNT_B);
             waiting.dispose();
@@ -127,7 +129,8 @@ class SeveralLocksCallTests {
                     .containsExactly(AUDIT);
             audit.close();
 
-            Lease account = locks.acquireAsync(ACCOUNT_A, LockOptions.defaults()).join();
+            Lease account =
+                    locks.acquireAsync(ACCOUNT_A, LockOptions.defaults()).join();
             assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(bank::runAudit);
             account.close();
         });
@@ -190,7 +193,10 @@ class SeveralLocksCallTests {
                                 .isThrownBy(() -> app.getBean(Bank.class).transfer("a", "b", () -> {
                                     Lease lease = locks.current().orElseThrow();
                                     guard.shutOut(
-                                            staleResource, lease.byResource().get(staleResource).token());
+                                            staleResource,
+                                            lease.byResource()
+                                                    .get(staleResource)
+                                                    .token());
                                     app.getBean(TransactionTemplate.class)
                                             .executeWithoutResult(status -> guard.check(lease));
                                 }))

@@ -56,7 +56,8 @@ class StageOperationTests {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> work);
             List<String> eventsAtCompletion = new CopyOnWriteArrayList<>();
-            CompletableFuture<String> notified = result.whenComplete((value, failure) -> eventsAtCompletion.addAll(jobs.events()));
+            CompletableFuture<String> notified =
+                    result.whenComplete((value, failure) -> eventsAtCompletion.addAll(jobs.events()));
             IOException failure = new IOException("failed");
             work.completeExceptionally(failure);
             assertThat(OperationContexts.awaitFailure(notified)).isSameAs(failure);

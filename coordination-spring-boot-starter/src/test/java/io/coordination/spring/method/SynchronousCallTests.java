@@ -95,7 +95,8 @@ class SynchronousCallTests {
     void nameCanComeFromProperty() {
         LockContext.with(Desk.class)
                 .withPropertyValues("desk.lock=front desk")
-                .run(app -> assertThat(app.getBean(Desk.class).withConfiguredName()).isEqualTo(Resource.named("front desk")));
+                .run(app -> assertThat(app.getBean(Desk.class).withConfiguredName())
+                        .isEqualTo(Resource.named("front desk")));
     }
 
     @Test
@@ -105,7 +106,8 @@ class SynchronousCallTests {
             try (Lease competingLease =
                     app.getBean(DistributedLockManager.class).acquire(Resource.of("order", "7"))) {
                 competingLease.ensureHeld();
-                assertThat(app.getBean(Desk.class).withComposedAnnotationOrSkip("7")).isEmpty();
+                assertThat(app.getBean(Desk.class).withComposedAnnotationOrSkip("7"))
+                        .isEmpty();
             }
         });
     }
@@ -131,8 +133,8 @@ class SynchronousCallTests {
             assertThatThrownBy(() -> app.getBean(Desk.class).skippedVoid())
                     .isInstanceOfSatisfying(
                             LockNotAcquiredException.class,
-                            exception ->
-                                    assertThat(exception.reason()).isEqualTo(LockNotAcquiredException.Reason.SHUT_DOWN));
+                            exception -> assertThat(exception.reason())
+                                    .isEqualTo(LockNotAcquiredException.Reason.SHUT_DOWN));
         });
     }
 

@@ -87,15 +87,17 @@ class SynchronousOperationTests {
                     AtomicOperationExecutor executor = app.getBean(AtomicOperationExecutor.class);
                     CountDownLatch started = new CountDownLatch(1);
                     CountDownLatch release = new CountDownLatch(1);
-                    CompletableFuture<Object> first = OperationContexts.callOnOtherThread(() -> desk.described("7", () -> {
-                        started.countDown();
-                        release.await();
-                        return "first";
-                    }));
+                    CompletableFuture<Object> first =
+                            OperationContexts.callOnOtherThread(() -> desk.described("7", () -> {
+                                started.countDown();
+                                release.await();
+                                return "first";
+                            }));
                     started.await();
-                    CompletableFuture<Object> second = OperationContexts.callOnOtherThread(() ->
-                            desk.runWithKey("customer-7", () -> executor.counts().running()));
-                    assertThat(desk.runWithKey("customer-8", () -> "concurrent")).isEqualTo("concurrent");
+                    CompletableFuture<Object> second = OperationContexts.callOnOtherThread(() -> desk.runWithKey(
+                            "customer-7", () -> executor.counts().running()));
+                    assertThat(desk.runWithKey("customer-8", () -> "concurrent"))
+                            .isEqualTo("concurrent");
                     await().until(() -> executor.operations().size() == 2);
                     assertThat(executor.operations())
                             .extracting(OperationStatus::key)
@@ -260,7 +262,8 @@ class SynchronousOperationTests {
 
     @Test
     void composedAnnotationIsSupported() {
-        run((app, desk, executor) -> assertThat(desk.runWithComposedAnnotation("7")).isEqualTo("urgent:7"));
+        run((app, desk, executor) ->
+                assertThat(desk.runWithComposedAnnotation("7")).isEqualTo("urgent:7"));
     }
 
     @Test

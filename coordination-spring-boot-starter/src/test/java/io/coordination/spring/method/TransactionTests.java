@@ -33,17 +33,20 @@ class TransactionTests {
 
     @Test
     void nextHolderSeesWhatWasCommittedUnderLock() {
-        LockContext.withDatabaseAnd(TransactionAdviceFirstConfiguration.class, SalesService.class).run(app -> {
-            SalesService sales = prepareSales(app);
-            DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            CompletableFuture<?>[] next = new CompletableFuture<?>[1];
-            sales.sell(() -> {
-                next[0] = CompletableFuture.supplyAsync(sales::countSalesUnderLock);
-                await().until(() ->
-                        locks.locks().stream().mapToInt(LockStatus::waiting).sum() == 1);
-            });
-            assertThat(next[0].join()).isEqualTo(1);
-        });
+        LockContext.withDatabaseAnd(TransactionAdviceFirstConfiguration.class, SalesService.class)
+                .run(app -> {
+                    SalesService sales = prepareSales(app);
+                    DistributedLockManager locks = app.getBean(DistributedLockManager.class);
+                    CompletableFuture<?>[] next = new CompletableFuture<?>[1];
+                    sales.sell(() -> {
+                        next[0] = CompletableFuture.supplyAsync(sales::countSalesUnderLock);
+                        await().until(() -> locks.locks().stream()
+                                        .mapToInt(LockStatus::waiting)
+                                        .sum()
+                                == 1);
+                    });
+                    assertThat(next[0].join()).isEqualTo(1);
+                });
     }
 
     @Test
@@ -70,10 +73,10 @@ class TransactionTests {
             SalesService sales = prepareSales(app);
             OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            assertThatThrownBy(() ->
-                            sales.sellWithShortLease(() -> time.expire(locks.current().orElseThrow())))
+            assertThatThrownBy(() -> sales.sellWithShortLease(
+                            () -> time.expire(locks.current().orElseThrow())))
                     .isInstanceOf(LeaseLostException.class);
-            assertThat(sales.sold()).isZero();
+            assertThat(sales.countSales()).isZero();
         });
     }
 
@@ -89,7 +92,7 @@ class TransactionTests {
                                 sales.sellWithLongLease(() -> time.expire(outer));
                             }))
                             .isInstanceOf(LeaseLostException.class);
-                    assertThat(sales.sold()).isZero();
+                    assertThat(sales.countSales()).isZero();
                 });
     }
 
@@ -106,7 +109,7 @@ class TransactionTests {
                                 time.expire(lease);
                             })))
                     .isInstanceOf(LeaseLostException.class);
-            assertThat(sales.sold()).isZero();
+            assertThat(sales.countSales()).isZero();
         });
     }
 
@@ -124,7 +127,7 @@ class TransactionTests {
             });
             assertThat(locks.locks()).isEmpty();
             assertThat(locks.current()).isEmpty();
-            assertThat(sales.sold()).isEqualTo(2);
+            assertThat(sales.countSales()).isEqualTo(2);
         });
     }
 
@@ -140,7 +143,7 @@ class TransactionTests {
             });
             assertThat(locks.locks()).isEmpty();
             assertThat(locks.current()).isEmpty();
-            assertThat(sales.sold()).isZero();
+            assertThat(sales.countSales()).isZero();
         });
     }
 
@@ -155,7 +158,7 @@ class TransactionTests {
                         time.expire(locks.current().orElseThrow());
                     }))
                     .isInstanceOf(LeaseLostException.class);
-            assertThat(sales.sold()).isZero();
+            assertThat(sales.countSales()).isZero();
             assertThat(locks.current()).isEmpty();
         });
     }
@@ -169,7 +172,8 @@ class TransactionTests {
             CompletableFuture<String> work = new CompletableFuture<>();
             CompletableFuture<String> result = transaction(app).execute(status -> {
                 CompletableFuture<String> pending = sales.sellAsync(work);
-                CompletableFuture<String> alreadyCompleted = sales.sellAsync(CompletableFuture.completedFuture("quick"));
+                CompletableFuture<String> alreadyCompleted =
+                        sales.sellAsync(CompletableFuture.completedFuture("quick"));
                 assertThat(alreadyCompleted).isCompletedWithValue("quick");
                 assertThat(locks.locks()).hasSize(1);
                 return pending;
@@ -256,7 +260,7 @@ class TransactionTests {
 
         @WithLock("sale")
         public Integer countSalesUnderLock() {
-            return sold();
+            return countSales();
         }
 
         @WithLock("sale")
@@ -268,7 +272,7 @@ class TransactionTests {
             jdbc.update("insert into sale default values");
         }
 
-        Integer sold() {
+        Integer countSales() {
             return jdbc.queryForObject("select count(*) from sale", Integer.class);
         }
     }

@@ -39,7 +39,8 @@ class JournalMetersTests {
             JournalMeters.bind(operations, registry);
             Object unused =
                     operations.define("charge", String.class, Void.class).register();
-            Gauge stuckGauge = registry.get("coordination.operation.durable.stuck").gauge();
+            Gauge stuckGauge =
+                    registry.get("coordination.operation.durable.stuck").gauge();
             assertThat(stuckGauge.value()).isNaN();
 
             operations.startRecovery();

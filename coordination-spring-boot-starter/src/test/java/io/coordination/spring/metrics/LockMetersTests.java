@@ -44,7 +44,7 @@ class LockMetersTests {
         meters.bindTo(registry);
 
         for (String outcome : new String[] {"acquired", "busy", "cancelled", "failed"}) {
-            assertThat(acquired(outcome)).isZero();
+            assertThat(acquireCount(outcome)).isZero();
         }
         assertThat(registry.get("coordination.lock.held")
                         .tag("name", "seat")
@@ -64,7 +64,7 @@ class LockMetersTests {
         meters.bindTo(registry);
         meters.lockNamed("seat");
 
-        assertThat(acquired("acquired")).isZero();
+        assertThat(acquireCount("acquired")).isZero();
     }
 
     @Test
@@ -73,7 +73,7 @@ class LockMetersTests {
 
         Lease lease = locks.acquire(SEAT);
         assertThat(gauge("active")).isEqualTo(1);
-        assertThat(acquired("acquired")).isEqualTo(1);
+        assertThat(acquireCount("acquired")).isEqualTo(1);
         assertThat(registry.get("coordination.lock.held").timer().count()).isZero();
         lease.close();
 
@@ -94,7 +94,7 @@ class LockMetersTests {
         waiter.join().close();
 
         assertThat(gauge("waiting")).isZero();
-        assertThat(acquired("acquired")).isEqualTo(2);
+        assertThat(acquireCount("acquired")).isEqualTo(2);
     }
 
     @Test
@@ -105,7 +105,7 @@ class LockMetersTests {
         assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
         lease.close();
 
-        assertThat(acquired("busy")).isEqualTo(1);
+        assertThat(acquireCount("busy")).isEqualTo(1);
         assertThat(gauge("waiting")).isZero();
     }
 
@@ -117,7 +117,7 @@ class LockMetersTests {
         locks.acquireAsync(SEAT, LockOptions.defaults()).cancel(false);
         lease.close();
 
-        assertThat(acquired("cancelled")).isEqualTo(1);
+        assertThat(acquireCount("cancelled")).isEqualTo(1);
         assertThat(gauge("waiting")).isZero();
     }
 
@@ -128,7 +128,7 @@ class LockMetersTests {
 
         assertThatThrownBy(() -> locks.acquire(SEAT)).isInstanceOf(LockNotAcquiredException.class);
 
-        assertThat(acquired("failed")).isEqualTo(1);
+        assertThat(acquireCount("failed")).isEqualTo(1);
     }
 
     @Test
@@ -202,7 +202,7 @@ class LockMetersTests {
                 .contains("More than 1000 lock names", "\"name-1000\"");
     }
 
-    private long acquired(String outcome) {
+    private long acquireCount(String outcome) {
         return registry.get("coordination.lock.acquire")
                 .tags("name", "seat", "outcome", outcome)
                 .timer()

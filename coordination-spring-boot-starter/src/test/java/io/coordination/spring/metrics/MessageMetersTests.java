@@ -65,7 +65,8 @@ class MessageMetersTests {
     void droppedRepairedAndSkippedMessagesAreCounted() {
         meters.bindTo(registry);
         for (DropReason reason : DropReason.values()) {
-            assertThat(counter("dropped", "reason", MessageMeters.toTagValue(reason))).isZero();
+            assertThat(counter("dropped", "reason", MessageMeters.toTagValue(reason)))
+                    .isZero();
         }
 
         meters.dropped(DropReason.BEYOND_WINDOW);

@@ -94,7 +94,7 @@ class ObservedOperationsTests {
 
     @Test
     void nestedOperationIsObservedAsChild() throws Exception {
-        operations().execute(Operation.of("outer", context -> context.execute(ship())));
+        operations().execute(Operation.of("outer", context -> context.execute(shipOperation())));
 
         await().until(() -> recordingHandler.stopped.size() == 2);
         assertThat(recordingHandler.stopped)
@@ -130,7 +130,7 @@ class ObservedOperationsTests {
     void nestedRollbackRunsInOuterObservation() {
         AtomicReference<@Nullable Observation> duringRollback = new AtomicReference<>();
         Operation<String> inner =
-                ship().withRollback(context -> duringRollback.set(observations.getCurrentObservation()));
+                shipOperation().withRollback(context -> duringRollback.set(observations.getCurrentObservation()));
         Operation<String> outer = Operation.of("outer", context -> {
             context.execute(inner);
             throw new IllegalStateException("no truck");
@@ -160,7 +160,7 @@ class ObservedOperationsTests {
             }
         };
 
-        operations(custom).execute(ship());
+        operations(custom).execute(shipOperation());
 
         assertThat(recordingHandler.awaitSingleStopped().getName()).isEqualTo("work");
         assertThat(recordingHandler.awaitSingleStopped().getLowCardinalityKeyValue("region"))
@@ -172,7 +172,7 @@ class ObservedOperationsTests {
         observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(registry));
         meters.bindTo(registry);
 
-        operations().execute(ship());
+        operations().execute(shipOperation());
 
         await().untilAsserted(() -> assertThat(timerCount()).isEqualTo(1));
         assertThat(recordingHandler.awaitSingleStopped().operation()).isEqualTo("ship");
@@ -188,7 +188,7 @@ class ObservedOperationsTests {
     void operationIsTimedWithoutMeterHandler() throws Exception {
         meters.bindTo(registry);
 
-        operations().execute(ship());
+        operations().execute(shipOperation());
 
         await().untilAsserted(() -> assertThat(timerCount()).isEqualTo(1));
     }
@@ -199,7 +199,7 @@ class ObservedOperationsTests {
         observations.observationConfig().observationPredicate((name, context) -> !name.startsWith("coordination"));
         meters.bindTo(registry);
 
-        operations().execute(ship());
+        operations().execute(shipOperation());
 
         await().untilAsserted(() -> assertThat(timerCount()).isEqualTo(1));
         assertThat(recordingHandler.stopped).isEmpty();
@@ -210,7 +210,7 @@ class ObservedOperationsTests {
         AtomicOperationExecutor operations = operations();
         CountDownLatch release = new CountDownLatch(1);
         operations.submit(Operation.of("first", context -> release.await(30, TimeUnit.SECONDS)));
-        OperationHandle<String> queued = operations.submit(ship());
+        OperationHandle<String> queued = operations.submit(shipOperation());
 
         queued.cancel("not needed");
         queued.settled().join();
@@ -220,7 +220,7 @@ class ObservedOperationsTests {
         assertThat(recordingHandler.started).isEqualTo(recordingHandler.stopped);
     }
 
-    private static Operation<String> ship() {
+    private static Operation<String> shipOperation() {
         return Operation.of("ship", context -> "shipped");
     }
 

@@ -83,9 +83,9 @@ class OperationMetersTests {
 
     @Test
     void successfulOperationIsTimedByNameAndPriority() throws Exception {
-        operations.execute(ship());
-        operations.execute(ship().withPriority(Priority.HIGH));
-        operations.execute(ship().withPriority(Priority.HIGH));
+        operations.execute(shipOperation());
+        operations.execute(shipOperation().withPriority(Priority.HIGH));
+        operations.execute(shipOperation().withPriority(Priority.HIGH));
 
         await().untilAsserted(() -> {
             assertThat(timerCount("medium", "success", "none")).isEqualTo(1);
@@ -128,13 +128,13 @@ class OperationMetersTests {
     void gaugesReportRunningAndWaitingOperations() throws Exception {
         OperationHandle<String> running = operations.submit(blockingOperation("first"));
         await().until(() -> gauge("running") == 1);
-        OperationHandle<String> queued = operations.submit(ship().withPriority(Priority.LOW));
-        OperationHandle<String> dependent = operations.submit(ship().dependsOn(running.id()));
+        OperationHandle<String> queued = operations.submit(shipOperation().withPriority(Priority.LOW));
+        OperationHandle<String> dependent = operations.submit(shipOperation().dependsOn(running.id()));
 
         assertThat(gauge("queued", "priority", "low")).isEqualTo(1);
         assertThat(gauge("waiting")).isEqualTo(1);
         assertThat(gauge("queue.remaining")).isZero();
-        assertThatThrownBy(() -> operations.submit(ship())).isInstanceOf(OperationRejectedException.class);
+        assertThatThrownBy(() -> operations.submit(shipOperation())).isInstanceOf(OperationRejectedException.class);
         assertThat(counter("rejected", "reason", "queue_full")).isEqualTo(1);
         queued.cancel("not needed");
         queued.settled().join();
@@ -147,7 +147,7 @@ class OperationMetersTests {
 
     @Test
     void nestedOperationRecordsNoWaitTime() throws Exception {
-        operations.execute(Operation.of("outer", context -> context.execute(ship())));
+        operations.execute(Operation.of("outer", context -> context.execute(shipOperation())));
 
         await().untilAsserted(() ->
                 assertThat(timerCount("medium", "success", "none")).isEqualTo(1));
@@ -167,7 +167,7 @@ class OperationMetersTests {
 
     @Test
     void metersAreNotTaggedWithIdsOrKeys() throws Exception {
-        operations.execute(ship().withId("id-1").withKey("key-1"));
+        operations.execute(shipOperation().withId("id-1").withKey("key-1"));
 
         await().until(() -> waitCount("medium") == 1);
         assertThat(registry.getMeters())
@@ -220,7 +220,7 @@ class OperationMetersTests {
                 .hasMessageContaining("composite");
     }
 
-    private static Operation<String> ship() {
+    private static Operation<String> shipOperation() {
         return Operation.of("ship", context -> "shipped");
     }
 

@@ -40,7 +40,8 @@ class ActivityTests {
         Activity justStarted =
                 activity(5 * SECOND, 6, i -> new Counts(30L * i, 150_000L * i, i / 6), new Gauges(1, 0, 1, 39L));
 
-        List<Point> points = new ActivitySection(List.of(snapshot("young", justStarted), snapshot("old", longRunning)), "old")
+        List<Point> points = new ActivitySection(
+                        List.of(snapshot("young", justStarted), snapshot("old", longRunning)), "old")
                 .charts()
                 .points();
 

@@ -46,7 +46,8 @@ class LayeredSurroundingsTests {
 
     @Test
     void enteredLayersAreClosedWhenNextFailsToEnter() {
-        Surrounding surrounding = createLayeredSurrounding(new Layer("a"), new FailOnEnterAndEndLayer("b"), new Layer("c"));
+        Surrounding surrounding =
+                createLayeredSurrounding(new Layer("a"), new FailOnEnterAndEndLayer("b"), new Layer("c"));
 
         assertThatThrownBy(surrounding::enter).hasMessage("b entered");
 

@@ -65,7 +65,8 @@ class FrameForwarderTests {
     void shutdownWaitsForFramesQueuedOnSlowLink() {
         brokerUnblocked.complete(null);
         IntStream.range(0, 40).forEach(i -> sender.forward(TARGETS, new byte[50_000], HEADERS));
-        Thread shutdownThread = new Thread(() -> new BrokerShutdown(new StaticListableBeanFactory()).flush(channels.get("a")));
+        Thread shutdownThread =
+                new Thread(() -> new BrokerShutdown(new StaticListableBeanFactory()).flush(channels.get("a")));
 
         shutdownThread.start();
         await().until(() -> shutdownThread.getState() == Thread.State.TIMED_WAITING || !shutdownThread.isAlive());

@@ -92,7 +92,8 @@ class ReleasedFramesTests {
             channel.deliver(FRAMES_DESTINATION, part);
         }
 
-        assertThat(List.of(channel.takeSent(FRAMES_DESTINATION), channel.takeSent(FRAMES_DESTINATION))).isEqualTo(releasedHex);
+        assertThat(List.of(channel.takeSent(FRAMES_DESTINATION), channel.takeSent(FRAMES_DESTINATION)))
+                .isEqualTo(releasedHex);
         assertThat(brokerMessages.take().getPayload()).isEqualTo(payload);
     }
 
@@ -110,7 +111,8 @@ class ReleasedFramesTests {
         VirtualTime time = new VirtualTime();
         subscriptions.start(time, time);
 
-        channel.watcher.accept(new MemberChange(member(null, MemberState.GONE), member(REMOTE_PROCESS, MemberState.UP)));
+        channel.watcher.accept(
+                new MemberChange(member(null, MemberState.GONE), member(REMOTE_PROCESS, MemberState.UP)));
         assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(emptyBatch);
         subscriptions.onSubscribed("s1", "0", "/topic/*");
         assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(destination);
@@ -128,7 +130,8 @@ class ReleasedFramesTests {
         }
         assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(resyncRequest);
         assertThat(subscriptions.isSynchronizedWith(REMOTE_PROCESS)).isTrue();
-        assertThat(subscriptions.remoteDestinations.subscribersOf("/topic/seats")).containsExactly(REMOTE_PROCESS);
+        assertThat(subscriptions.remoteDestinations.subscribersOf("/topic/seats"))
+                .containsExactly(REMOTE_PROCESS);
         assertThat(users.findSubscriptions(any -> true))
                 .extracting(SimpSubscription::getDestination)
                 .containsExactly("/topic/*");
@@ -146,7 +149,9 @@ class ReleasedFramesTests {
         private Consumer<? super MemberChange> watcher;
 
         void deliver(String destination, String hex) throws MalformedMessageException {
-            receivers.get(destination).received(REMOTE_PROCESS, Body.of(HexFormat.of().parseHex(hex)));
+            receivers
+                    .get(destination)
+                    .received(REMOTE_PROCESS, Body.of(HexFormat.of().parseHex(hex)));
         }
 
         String takeSent(String destination) throws InterruptedException {

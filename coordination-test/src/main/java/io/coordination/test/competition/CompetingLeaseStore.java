@@ -323,7 +323,8 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     boolean isWaitFutile(Resource resource, int permits) {
         return monitor.call(() -> {
             if (partiallyHeld.contains(resource)) {
-                return isDisconnected || otherInstanceLocks.keySet().containsAll(Permits.firstPermits(permits, resource));
+                return isDisconnected
+                        || otherInstanceLocks.keySet().containsAll(Permits.firstPermits(permits, resource));
             }
             HeldLock held = otherInstanceLocks.get(resource);
             return held != null

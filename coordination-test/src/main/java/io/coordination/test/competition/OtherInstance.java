@@ -147,7 +147,8 @@ public final class OtherInstance {
         releases(CompetingLeaseStore.LEADER_LOCK_NAME, leadership(group).key());
         groupsWithLeadership.remove(group);
         InstanceCoordinator applicationCoordinator = coordinator.get();
-        if (applicationCoordinator != null && applicationCoordinator.status(group).settings().mayLead()) {
+        if (applicationCoordinator != null
+                && applicationCoordinator.status(group).settings().mayLead()) {
             awaitLeadership(applicationCoordinator, group);
         }
     }

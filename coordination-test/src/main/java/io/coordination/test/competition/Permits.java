@@ -10,13 +10,15 @@ import java.util.stream.IntStream;
 /** Maps the resources of permits to their lock, for cases in which only a resource is known. */
 final class Permits {
 
-    private static final Pattern PERMIT_SUFFIX_PATTERN = Pattern.compile(Pattern.quote(Permit.SEPARATOR) + "[1-9]\\d{0,2}$");
+    private static final Pattern PERMIT_SUFFIX_PATTERN =
+            Pattern.compile(Pattern.quote(Permit.SEPARATOR) + "[1-9]\\d{0,2}$");
 
     private Permits() {}
 
     /** Returns the lock of a permit whose number is above zero, or else the resource itself. */
     static Resource lockOf(Resource resource) {
-        return Resource.of(resource.name(), PERMIT_SUFFIX_PATTERN.matcher(resource.key()).replaceFirst(""));
+        return Resource.of(
+                resource.name(), PERMIT_SUFFIX_PATTERN.matcher(resource.key()).replaceFirst(""));
     }
 
     /** Returns a predicate that matches the given lock and its permits. */

@@ -53,7 +53,8 @@ public final class Ports {
                 continue;
             }
         }
-        throw new IllegalStateException("Other processes have taken all ports from " + MIN_PORT + " to " + MAX_PORT + ".");
+        throw new IllegalStateException(
+                "Other processes have taken all ports from " + MIN_PORT + " to " + MAX_PORT + ".");
     }
 
     private static ServerSocket listen(int port) throws IOException {

@@ -73,7 +73,8 @@ enum Exemption {
         boolean coldStartAllowed;
 
         boolean allowsTwoHolders() {
-            return Arrays.stream(values()).anyMatch(exemption -> exemption.allowsTwoHolders && exemption.isApplicable(this));
+            return Arrays.stream(values())
+                    .anyMatch(exemption -> exemption.allowsTwoHolders && exemption.isApplicable(this));
         }
 
         boolean allowsDecreasingTokens() {

@@ -47,7 +47,11 @@ public final class PeerSimulation {
         checker.occurredFaults.coldStartAllowed = setting.fresh();
         checker.log("%s", setting);
         this.network = new SimulatedNetwork(
-                eventQueue, random.split(), setting.lossRate(), setting.duplicationRate(), NANOS_PER_MILLI * setting.delayMillis());
+                eventQueue,
+                random.split(),
+                setting.lossRate(),
+                setting.duplicationRate(),
+                NANOS_PER_MILLI * setting.delayMillis());
         this.nodes =
                 new SimulatedNodes(eventQueue, random.split(), setting, network, checker, this::scheduleNextRequest);
         this.faults = new SimulatedFaults(eventQueue, random.split(), setting, network, nodes, checker);
@@ -100,8 +104,8 @@ public final class PeerSimulation {
             checker.check();
         }
         if (unservedWaiters > 0) {
-            throw new SimulationViolation(unservedWaiters + " waiters were not served within " + RECOVERY_PHASE_NANOS / GRANT_NANOS
-                    + " lease lengths after the faults had stopped");
+            throw new SimulationViolation(unservedWaiters + " waiters were not served within "
+                    + RECOVERY_PHASE_NANOS / GRANT_NANOS + " lease lengths after the faults had stopped");
         }
         runUntil(eventQueue.now() + DRAIN_PHASE_NANOS);
         nodes.newestProcesses.values().forEach(PeerSimulation::requireNoLeftoverState);
@@ -137,7 +141,8 @@ public final class PeerSimulation {
         if (healed) {
             return;
         }
-        eventQueue.schedule(random.nextInt(3_000) * NANOS_PER_MILLI, () -> process.machine.execute(() -> requestLock(process)));
+        eventQueue.schedule(
+                random.nextInt(3_000) * NANOS_PER_MILLI, () -> process.machine.execute(() -> requestLock(process)));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failure in the stage is recorded, and thrown by the next check

@@ -116,12 +116,13 @@ final class SimulatedFaults {
         checker.log("%s keeps running while another process with its node id starts", process);
         nodes.olderProcesses.put(node, process);
         nodes.start(node);
-        eventQueue.schedule(SimulatedNodes.GRANT_DURATION_NANOS + random.nextLong(4 * SimulatedNodes.GRANT_DURATION_NANOS), () -> {
-            if (nodes.olderProcesses.remove(node, process)) {
-                checker.log("%s ends", process);
-                nodes.kill(process);
-            }
-        });
+        eventQueue.schedule(
+                SimulatedNodes.GRANT_DURATION_NANOS + random.nextLong(4 * SimulatedNodes.GRANT_DURATION_NANOS), () -> {
+                    if (nodes.olderProcesses.remove(node, process)) {
+                        checker.log("%s ends", process);
+                        nodes.kill(process);
+                    }
+                });
     }
 
     private void pause(@Nullable SimulatedProcess process, boolean suspended) {
@@ -184,6 +185,7 @@ final class SimulatedFaults {
         checker.count("slow links");
         String other = nodes.randomNode();
         network.setDelayFactor(node, other, 20);
-        eventQueue.schedule(random.nextLong(2 * SimulatedNodes.GRANT_DURATION_NANOS), () -> network.setDelayFactor(node, other, 1));
+        eventQueue.schedule(
+                random.nextLong(2 * SimulatedNodes.GRANT_DURATION_NANOS), () -> network.setDelayFactor(node, other, 1));
     }
 }

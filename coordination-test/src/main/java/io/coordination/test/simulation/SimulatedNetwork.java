@@ -19,7 +19,11 @@ final class SimulatedNetwork {
     private long messageCount;
 
     SimulatedNetwork(
-            EventQueue eventQueue, SplittableRandom random, double lossRate, double duplicationRate, long typicalDelay) {
+            EventQueue eventQueue,
+            SplittableRandom random,
+            double lossRate,
+            double duplicationRate,
+            long typicalDelay) {
         this.eventQueue = eventQueue;
         this.random = random;
         this.lossRate = lossRate;

@@ -183,7 +183,9 @@ final class SimulatedNodes {
                 return;
             }
         }
-        if (newestProcesses.size() == nodeIds.size() && olderProcesses.isEmpty() && rollout.isComplete(newestProcesses.values())) {
+        if (newestProcesses.size() == nodeIds.size()
+                && olderProcesses.isEmpty()
+                && rollout.isComplete(newestProcesses.values())) {
             rollout.complete();
             if (random.nextBoolean()) {
                 rollout.changeOneVoter(random);

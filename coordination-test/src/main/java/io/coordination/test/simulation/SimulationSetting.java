@@ -33,7 +33,8 @@ record SimulationSetting(
         Exemption injectedFault = random.nextInt(5) == 0
                 ? List.of(Exemption.values()).get(random.nextInt(Exemption.values().length))
                 : null;
-        boolean fresh = injectedFault == Exemption.FRESH_WITH_SURVIVOR || injectedFault == null && random.nextInt(8) == 0;
+        boolean fresh =
+                injectedFault == Exemption.FRESH_WITH_SURVIVOR || injectedFault == null && random.nextInt(8) == 0;
         boolean rollouts = !fresh && random.nextInt(3) == 0;
         return new SimulationSetting(
                 !rollouts && random.nextInt(3) == 0 ? 5 : 3,

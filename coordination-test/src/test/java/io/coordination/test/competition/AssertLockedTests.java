@@ -53,7 +53,8 @@ class AssertLockedTests {
     void passesForEachOfTwoLocks() {
         otherInstance.assertLocked(
                 "house",
-                () -> otherInstance.assertLocked("seat", 12, () -> locks.run(Resource.named("house"), lease -> sell(SEAT))));
+                () -> otherInstance.assertLocked(
+                        "seat", 12, () -> locks.run(Resource.named("house"), lease -> sell(SEAT))));
     }
 
     @Test
@@ -120,8 +121,8 @@ class AssertLockedTests {
 
     @Test
     void failsIfLockIsLostDuringCall() {
-        assertThatThrownBy(() ->
-                        otherInstance.assertLocked("seat", 12, () -> locks.run(SEAT, lease -> otherInstance.takesAway("seat", 12))))
+        assertThatThrownBy(() -> otherInstance.assertLocked(
+                        "seat", 12, () -> locks.run(SEAT, lease -> otherInstance.takesAway("seat", 12))))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("Expected the call to keep the lock \"seat\" [12], but it was lost: TAKEN.");
     }

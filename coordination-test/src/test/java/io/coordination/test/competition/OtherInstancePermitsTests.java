@@ -58,7 +58,8 @@ class OtherInstancePermitsTests {
     }
 
     @Test
-    void takingLockAwayRevokesAllItsPermits(DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+    void takingLockAwayRevokesAllItsPermits(DistributedLockManager locks, OtherInstance otherInstance)
+            throws Exception {
         List<Lease> held = List.of(locks.acquire(EXPORTS, THREE_PERMITS), locks.acquire(EXPORTS, THREE_PERMITS));
 
         otherInstance.takesAway("exports", "acme");

@@ -57,7 +57,8 @@ class OtherInstanceTests {
     }
 
     @Test
-    void waiterSeesChangesMadeBeforeTheRelease(DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+    void waiterSeesChangesMadeBeforeTheRelease(DistributedLockManager locks, OtherInstance otherInstance)
+            throws Exception {
         AtomicInteger seats = new AtomicInteger(1);
         otherInstance.holds("report", 11).untilAsked(() -> seats.set(0));
         assertThat(seats).hasValue(1);
@@ -103,7 +104,8 @@ class OtherInstanceTests {
 
     @Test
     void nonRenewingLeaseCanBeTakenAway(DistributedLockManager locks, OtherInstance otherInstance) {
-        assertThatThrownBy(() -> locks.run(REPORT, LONG_WAIT.withRenew(false), lease -> otherInstance.takesAway("report", 11)))
+        assertThatThrownBy(() ->
+                        locks.run(REPORT, LONG_WAIT.withRenew(false), lease -> otherInstance.takesAway("report", 11)))
                 .isInstanceOf(LeaseLostException.class);
     }
 

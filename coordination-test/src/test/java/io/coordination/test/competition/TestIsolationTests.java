@@ -36,7 +36,8 @@ class TestIsolationTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
-    void previousTestLeavesNoState(String run, DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+    void previousTestLeavesNoState(String run, DistributedLockManager locks, OtherInstance otherInstance)
+            throws Exception {
         otherInstance.assertLocked("seat", () -> locks.run(SEAT, lease -> {}));
         otherInstance.assertLocked("leader", "expiry", () -> locks.run(Resource.of("leader", "expiry"), lease -> {}));
 
@@ -48,8 +49,8 @@ class TestIsolationTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
-    void failureOnOtherInstancesThreadFailsTheTest(String run, DistributedLockManager locks, OtherInstance otherInstance)
-            throws Exception {
+    void failureOnOtherInstancesThreadFailsTheTest(
+            String run, DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
         otherInstance.holds("seat").untilAsked(() -> {
             throw new java.io.IOException("out of paper");
         });

@@ -52,7 +52,8 @@ class CrashController {
 
     @GetMapping
     ButtonState buttonState(HttpServletRequest request) {
-        return new ButtonState(otherInstance(), crashSwitch.refusalReason(request).orElse(null));
+        return new ButtonState(
+                otherInstance(), crashSwitch.refusalReason(request).orElse(null));
     }
 
     /** Responds with 502 if the other instance does not respond. If it refuses the purchase, its response is forwarded. */

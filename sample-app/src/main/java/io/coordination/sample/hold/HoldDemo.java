@@ -65,6 +65,7 @@ class HoldDemo {
     }
 
     private static CompletableFuture<@Nullable Void> delay(Duration duration) {
-        return new CompletableFuture<@Nullable Void>().completeOnTimeout(null, duration.toMillis(), TimeUnit.MILLISECONDS);
+        return new CompletableFuture<@Nullable Void>()
+                .completeOnTimeout(null, duration.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -16,7 +16,10 @@ public class SeatNewsReporter {
     private final ApplicationEventPublisher eventPublisher;
 
     SeatNewsReporter(
-            JdbcClient jdbc, DistributedLockManager locks, Instances instances, ApplicationEventPublisher eventPublisher) {
+            JdbcClient jdbc,
+            DistributedLockManager locks,
+            Instances instances,
+            ApplicationEventPublisher eventPublisher) {
         this.jdbc = jdbc;
         this.locks = locks;
         this.instances = instances;

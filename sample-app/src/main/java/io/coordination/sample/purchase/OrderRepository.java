@@ -48,7 +48,8 @@ class OrderRepository {
         AtomicStateManager<OrderState, Void> state = states.of(OrderState.ORDER, order, lease);
         if (!tryTransition(state, targetState)) {
             throw new PurchaseRefusedException(
-                    HttpStatus.CONFLICT, "The order is " + state.state() + ", and cannot change to " + targetState + ".");
+                    HttpStatus.CONFLICT,
+                    "The order is " + state.state() + ", and cannot change to " + targetState + ".");
         }
     }
 
@@ -57,8 +58,8 @@ class OrderRepository {
     public void cancel(String order) {
         state(order)
                 .filter(state -> !OrderState.ORDER.ends().contains(state))
-                .ifPresent(
-                        state -> updateState(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED));
+                .ifPresent(state ->
+                        updateState(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED));
     }
 
     private static boolean tryTransition(AtomicStateManager<OrderState, Void> state, OrderState targetState) {

@@ -82,8 +82,10 @@ class PurchaseController {
     @GetMapping("/api/purchases/{key}")
     ResponseEntity<Timeline> timeline(@PathVariable String key) {
         // Check this before reading the entries, so that a finished timeline is complete
-        boolean isRunningLocally = operations.find(Purchases.OPERATION + ":" + key).isPresent();
-        OrderState state = timelines.findLatestOrderId(key).flatMap(orders::state).orElse(null);
+        boolean isRunningLocally =
+                operations.find(Purchases.OPERATION + ":" + key).isPresent();
+        OrderState state =
+                timelines.findLatestOrderId(key).flatMap(orders::state).orElse(null);
         boolean finished = !isRunningLocally && state != OrderState.RESERVED && state != OrderState.PAID;
         List<Timelines.Entry> entries = timelines.entries(key);
         return entries.isEmpty()

@@ -43,7 +43,8 @@ class Reservations {
     @Transactional
     void reserve(Order order) {
         fencingGuard.check(locks.current().orElseThrow());
-        PurchaseRefusedException.throwUnlessSuccessful(seats.reserveForPurchase(order.id(), order.seatId(), order.buyer()));
+        PurchaseRefusedException.throwUnlessSuccessful(
+                seats.reserveForPurchase(order.id(), order.seatId(), order.buyer()));
         orders.create(order);
         timelines.recordStep(order, "seat reserved");
         newsReporter.report(order.id(), order.seatId(), Change.RESERVED);

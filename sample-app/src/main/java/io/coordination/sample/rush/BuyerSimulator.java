@@ -70,7 +70,8 @@ class BuyerSimulator implements DisposableBean {
                 .mapToObj(i -> requestSeat(kind, targets.get(i % targets.size()), buyers.get(i), next.seat())
                         .thenAccept(attempts::add))
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(requests).thenCompose(ignored -> requestNextSeat(kind, seats, targets, attempts));
+        return CompletableFuture.allOf(requests)
+                .thenCompose(ignored -> requestNextSeat(kind, seats, targets, attempts));
     }
 
     private CompletableFuture<Attempt> requestSeat(RushKind kind, String instance, String buyer, Seat seat) {

@@ -54,6 +54,8 @@ class CrashSwitchTests {
 
     private String refusalMessage() {
         var instances = new Instances("box-a", Map.of("box-a", URI.create("http://localhost")), Duration.ZERO);
-        return new CrashSwitch(instances, null, environment).refusalReason(request).orElseThrow();
+        return new CrashSwitch(instances, null, environment)
+                .refusalReason(request)
+                .orElseThrow();
     }
 }

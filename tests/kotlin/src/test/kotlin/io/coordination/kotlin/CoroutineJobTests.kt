@@ -76,7 +76,8 @@ class CoroutineJobTests {
         if (form == "suspend") getBean<Office>().expire(body)
         else getBean<Office>().expireEach(body).toList().singleOrNull()
 
-    private fun outcomes(job: String) = contexts[0].getBean<ScheduledJobs>().histories()[job].orEmpty().map { it.outcome() }
+    private fun outcomes(job: String) =
+        contexts[0].getBean<ScheduledJobs>().histories()[job].orEmpty().map { it.outcome() }
 
     @ParameterizedTest
     @ValueSource(strings = ["suspending", "flowing", "leading"])
@@ -103,7 +104,8 @@ class CoroutineJobTests {
         assertThat(leader.expire(form) { withContext(Dispatchers.IO) { leader.locks.current().orElseThrow().token() } })
             .isEqualTo(leader.coordinator.leadership("expiry").orElseThrow().term())
         assertThat(follower.expire(form) { error("ran") }).isNull()
-        assertThat(catchFailure { follower.getBean<Office>().expireOrFail() }).isInstanceOf(NotLeaderException::class.java)
+        assertThat(catchFailure { follower.getBean<Office>().expireOrFail() })
+            .isInstanceOf(NotLeaderException::class.java)
     }
 
     @ParameterizedTest

@@ -201,8 +201,10 @@ class CoroutineLockTests {
 
             withContext(singleThread) {
                 assertThat(a.locks.current()).isEmpty
-                assertThat(catchFailure { shop.sellById(SeatId(seat)) }).isInstanceOf(LockNotAcquiredException::class.java)
-                assertThat(catchFailure { shop.sellBlocking(seat) {} }).isInstanceOf(LockNotAcquiredException::class.java)
+                assertThat(catchFailure { shop.sellById(SeatId(seat)) })
+                    .isInstanceOf(LockNotAcquiredException::class.java)
+                assertThat(catchFailure { shop.sellBlocking(seat) {} })
+                    .isInstanceOf(LockNotAcquiredException::class.java)
             }
             holder.cancelAndJoin()
         }

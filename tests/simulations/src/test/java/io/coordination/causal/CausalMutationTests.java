@@ -20,6 +20,7 @@ class CausalMutationTests {
     }
 
     static Stream<Mutation> mutations() {
-        return CausalMutations.all().filter(mutation -> !mutation.rule().equals(CausalMutations.NOT_CAUSALLY_CLOSED_RULE));
+        return CausalMutations.all()
+                .filter(mutation -> !mutation.rule().equals(CausalMutations.NOT_CAUSALLY_CLOSED_RULE));
     }
 }

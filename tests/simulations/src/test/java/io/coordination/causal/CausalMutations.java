@@ -33,7 +33,9 @@ final class CausalMutations {
                         "duplicate messages are accepted",
                         ".* retains state .*",
                         Mutant.of(
-                                IncomingMessageHandler.class, "number <= log.delivered() || log.contains(number)", "false")),
+                                IncomingMessageHandler.class,
+                                "number <= log.delivered() || log.contains(number)",
+                                "false")),
                 new Mutation(
                         "a restarted process is mistaken for its predecessor",
                         ".*The number of handled messages must not exceed the number of delivered"

@@ -255,7 +255,8 @@ final class CausalWalk {
                 && status.members().stream().allMatch(member -> member.linked() && member.unhandled() == 0)
                 && status.clock().entries().size() <= running.size();
         if (!isQuiescent) {
-            throw createViolation(process.self + " retains state after all messages were handled everywhere: " + status);
+            throw createViolation(
+                    process.self + " retains state after all messages were handled everywhere: " + status);
         }
     }
 
@@ -324,7 +325,8 @@ final class CausalWalk {
         if (left.reason() == Reason.SILENT) {
             long unlinkedNanos = links.unlinkedNanos(observer.end, endpoints.get(left.process()));
             if (unlinkedNanos < timeout) {
-                reportProblem(observer.self + " stopped waiting for " + left.process() + " after " + unlinkedNanos + " ns");
+                reportProblem(
+                        observer.self + " stopped waiting for " + left.process() + " after " + unlinkedNanos + " ns");
             }
         }
         unannouncedDepartures += left.reason() == Reason.BEHIND || left.reason() == Reason.SILENT ? 1 : 0;

@@ -73,7 +73,8 @@ class CausalWalkTests {
 
     @Test
     void stalePhaseFromAnEarlierLinkIsDetected() {
-        assertThat(Mutant.of(Broadcast.class, "remoteProcess.phase = null;", "").run(() -> SimulateMessages.violation(2742)))
+        assertThat(Mutant.of(Broadcast.class, "remoteProcess.phase = null;", "")
+                        .run(() -> SimulateMessages.violation(2742)))
                 .contains("is DELIVERED, but");
     }
 

@@ -169,7 +169,9 @@ class HostileMemberTests {
         }
 
         private ProcessId process() {
-            return random.nextInt(4) == 0 ? unknownProcess() : knownProcesses.get(random.nextInt(knownProcesses.size()));
+            return random.nextInt(4) == 0
+                    ? unknownProcess()
+                    : knownProcesses.get(random.nextInt(knownProcesses.size()));
         }
 
         /**

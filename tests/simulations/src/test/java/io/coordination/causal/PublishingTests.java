@@ -149,7 +149,8 @@ class PublishingTests {
         cluster.links.extraLoss = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
         CompletableFuture<MessageId> delivered = publisher.publishWithGuarantee(Guarantee.DELIVERED, "topic", "text");
         CompletableFuture<MessageId> whenHandled = publisher.publishWithGuarantee(Guarantee.HANDLED, "topic", "text");
-        assertThat(publisher.publishWithGuarantee(Guarantee.ACCEPTED, "topic", "text")).isCompleted();
+        assertThat(publisher.publishWithGuarantee(Guarantee.ACCEPTED, "topic", "text"))
+                .isCompleted();
         cluster.settle();
         assertThat(delivered).isNotDone();
         cluster.links.extraLoss = (from, to, body) -> false;

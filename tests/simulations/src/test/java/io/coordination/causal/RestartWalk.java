@@ -89,7 +89,8 @@ final class RestartWalk {
         List<RunningInstance> others = List.copyOf(running.values());
         start(node);
         assertHandledEverywhere(publishFromAll());
-        (useInboxes && !isLate ? running.values() : others).forEach(member -> assertHandled(member, publishedWhileDown));
+        (useInboxes && !isLate ? running.values() : others)
+                .forEach(member -> assertHandled(member, publishedWhileDown));
         counts.merge(useInboxes ? "restarts with an inbox" : "restarts", 1L, Long::sum);
     }
 
@@ -101,9 +102,11 @@ final class RestartWalk {
                     cluster.time.now().nanos() + random.nextInt(MAX_LINK_DELAY_MILLIS) * NANOS_PER_MILLI,
                     () -> cluster.links.restore(node, other));
         }
-        UnaryOperator<SynchronizerBuilder> withSlowWorkers = builder -> builder.workers(
-                task -> cluster.time.at(cluster.time.now().nanos() + random.nextInt(MAX_HANDLER_MILLIS) * NANOS_PER_MILLI, task));
-        Instance instance = voters.contains(node) ? cluster.create(node, withSlowWorkers) : cluster.createWorker(node, withSlowWorkers);
+        UnaryOperator<SynchronizerBuilder> withSlowWorkers = builder -> builder.workers(task -> cluster.time.at(
+                cluster.time.now().nanos() + random.nextInt(MAX_HANDLER_MILLIS) * NANOS_PER_MILLI, task));
+        Instance instance = voters.contains(node)
+                ? cluster.create(node, withSlowWorkers)
+                : cluster.createWorker(node, withSlowWorkers);
         voters.stream().filter(voter -> !voter.equals(node)).forEach(instance.endpoint::addListedMember);
         Set<String> handled = new HashSet<>();
         instance.subscribe(Subscriber.of(TOPIC, String.class, message -> handled.add(message.payload())));

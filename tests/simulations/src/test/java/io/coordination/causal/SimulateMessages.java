@@ -19,7 +19,8 @@ public final class SimulateMessages {
         long firstSeed = longOption(options, "--seed", 0);
         if (options.contains("--mutations")) {
             CausalMutations.all()
-                    .forEach(mutation -> System.out.println(mutation.mutant().run(() -> formatMutationRow(mutation, firstSeed, seedCount))));
+                    .forEach(mutation -> System.out.println(
+                            mutation.mutant().run(() -> formatMutationRow(mutation, firstSeed, seedCount))));
             return;
         }
         Map<String, Long> counts = new TreeMap<>();

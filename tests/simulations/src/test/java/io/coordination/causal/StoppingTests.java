@@ -94,7 +94,8 @@ class StoppingTests {
     void instanceStartedAfterTheStopGetsConfirmations() {
         cluster.start("old");
         stop(cluster.start("stopped", Instances.subscriberWithInbox()));
-        CompletableFuture<MessageId> handled = cluster.start("new").publishWithGuarantee(Guarantee.HANDLED, "topic", "text");
+        CompletableFuture<MessageId> handled =
+                cluster.start("new").publishWithGuarantee(Guarantee.HANDLED, "topic", "text");
         cluster.settle();
         assertThat(handled).isCompleted();
     }

@@ -74,9 +74,10 @@ final class WalkProcess implements MessageObserver {
     }
 
     void start() {
-        CrossInstanceSynchronizer.Subscription first = synchronizer.subscribe(orderSubscriber.subscriber(TOPICS.get(0)));
-        CrossInstanceSynchronizer.Subscription second =
-                synchronizer.subscribe(priceSubscriber.subscriber(TOPICS.get(1)).withTransfer(BitSet.class, priceSubscriber));
+        CrossInstanceSynchronizer.Subscription first =
+                synchronizer.subscribe(orderSubscriber.subscriber(TOPICS.get(0)));
+        CrossInstanceSynchronizer.Subscription second = synchronizer.subscribe(
+                priceSubscriber.subscriber(TOPICS.get(1)).withTransfer(BitSet.class, priceSubscriber));
         if (walk.hasInboxes()) {
             CrossInstanceSynchronizer.Subscription third = synchronizer.subscribe(Instances.subscriberWithInbox());
         }

@@ -102,7 +102,8 @@ final class WalkSubscriber implements MessageHandler<Integer>, StateTransfer<Bit
 
     private void check(boolean condition, int message, String problem) {
         if (!condition) {
-            walk.reportProblem(this + " receives message " + message + " of " + history.sender(message) + " " + problem);
+            walk.reportProblem(
+                    this + " receives message " + message + " of " + history.sender(message) + " " + problem);
         }
     }
 

@@ -138,7 +138,8 @@ class HandshakeTests {
                     LinkEnd secondAcceptor = acceptor("b", SHARED_SECRET);
                     secondAcceptor.receive(secondDialer.drainOutgoing());
                     Welcome welcome = (Welcome) secondAcceptor.drainOutgoing().get(0);
-                    secondDialer.receive(List.of(new Welcome(withChangedField(welcome.greeting(), field), welcome.proof())));
+                    secondDialer.receive(
+                            List.of(new Welcome(withChangedField(welcome.greeting(), field), welcome.proof())));
                     assertThat(secondDialer.cause).isEqualTo(Cause.SECRET);
                 }));
     }

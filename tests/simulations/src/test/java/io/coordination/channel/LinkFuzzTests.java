@@ -53,7 +53,9 @@ class LinkFuzzTests {
                 link.onReceived(List.of(generator.frame()), now);
                 link.tick(now);
                 assertThat(link.isUp()).as("up, seed " + seed).isFalse();
-                assertThat(link.nextFrames()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
+                assertThat(link.nextFrames())
+                        .as("outgoing frames, seed " + seed)
+                        .hasSizeLessThan(4);
             }
             assertThat(listener.delivered).as("delivered, seed " + seed).isZero();
             refused += link.isClosed() ? 1 : 0;
@@ -80,7 +82,9 @@ class LinkFuzzTests {
             FrameGenerator generator = new FrameGenerator(random);
             for (int i = random.nextInt(20); i >= 0; i--) {
                 acceptor.onReceived(List.of(generator.frame()), start);
-                assertThat(acceptor.nextFrames()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
+                assertThat(acceptor.nextFrames())
+                        .as("outgoing frames, seed " + seed)
+                        .hasSizeLessThan(4);
             }
             refused += acceptor.isClosed() ? 1 : 0;
             accepted += listener.delivered > 0 ? 1 : 0;
@@ -151,7 +155,9 @@ class LinkFuzzTests {
 
         private String randomProof() {
             Secret wrongSecret = Secret.of("some other secret of tests");
-            return random.nextBoolean() ? randomString() : wrongSecret.proof(Role.DIALER, randomGreeting(), randomGreeting());
+            return random.nextBoolean()
+                    ? randomString()
+                    : wrongSecret.proof(Role.DIALER, randomGreeting(), randomGreeting());
         }
 
         private String randomString() {

@@ -129,7 +129,9 @@ class LinkRunnerTests {
         pipe.delayedCompletion.run();
 
         assertThat(pipe.frames).hasSize(60);
-        assertThat(pipe.writes).as("one write for the first frame, then one for every four frames").isEqualTo(16);
+        assertThat(pipe.writes)
+                .as("one write for the first frame, then one for every four frames")
+                .isEqualTo(16);
         assertThat(pipe.maxDepth).isEqualTo(1);
     }
 }

@@ -147,7 +147,9 @@ class MembershipTests {
         PeerChannel b = startChannel("b", 1);
         PeerChannel a = builder("a", 1, "a").members(onlyB).build();
         a.start();
-        network.await("linked", () -> firstMemberState(a) == MemberState.UP && member(b).process() != null);
+        network.await(
+                "linked",
+                () -> firstMemberState(a) == MemberState.UP && member(b).process() != null);
         network.time.advance(Duration.ofSeconds(30));
 
         assertThat(firstMemberState(a)).isEqualTo(MemberState.UP);

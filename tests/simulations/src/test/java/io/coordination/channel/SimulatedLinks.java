@@ -45,7 +45,11 @@ public final class SimulatedLinks {
     public boolean reportsAlone;
 
     public SimulatedLinks(
-            VirtualTime time, SplittableRandom random, double lossRate, double duplicationRate, double backpressureRate) {
+            VirtualTime time,
+            SplittableRandom random,
+            double lossRate,
+            double duplicationRate,
+            double backpressureRate) {
         this.time = time;
         this.random = random;
         this.lossRate = lossRate;

@@ -194,7 +194,8 @@ class DiscoveryTests {
         for (SimulatedInstance instance : simulation.running) {
             assertThat(instance.members())
                     .hasSize(simulation.running.size() - 1)
-                    .allMatch(member -> member.linked() != null && (simulation.isFirewalled || member.detour() == null));
+                    .allMatch(
+                            member -> member.linked() != null && (simulation.isFirewalled || member.detour() == null));
         }
     }
 

@@ -199,7 +199,8 @@ class LinkSecurityTests {
         long opened = a.discovery.channel().counts().opened();
         PeerChannel impostor = startChannel(b.self);
 
-        impostor.discovered(List.of(new Contact(a.self, List.of(InMemoryNetwork.address(a.host)), publiclyKnownSecret, encryption)));
+        impostor.discovered(List.of(
+                new Contact(a.self, List.of(InMemoryNetwork.address(a.host)), publiclyKnownSecret, encryption)));
         cluster.advance(2_000);
 
         assertThat(a.discovery.channel().counts().opened()).as("an impostor").isEqualTo(opened);
@@ -227,7 +228,8 @@ class LinkSecurityTests {
         ", false, false",
         ", true, false"
     })
-    void instanceWithSecretLinksOnlyToInstancesWithSameSecret(String otherSecret, boolean isFirewalled, boolean shouldLink) {
+    void instanceWithSecretLinksOnlyToInstancesWithSameSecret(
+            String otherSecret, boolean isFirewalled, boolean shouldLink) {
         cluster.isFirewalled = isFirewalled;
         cluster.security = new LinkSecurity(SECRET, null, null);
         SimulatedInstance instanceWithSecret = cluster.start("b");
@@ -237,7 +239,9 @@ class LinkSecurityTests {
 
         cluster.advance(5_000);
 
-        assertThat(linkedNodeIds(instanceWithSecret)).as("instances with another secret").hasSize(shouldLink ? 2 : 0);
+        assertThat(linkedNodeIds(instanceWithSecret))
+                .as("instances with another secret")
+                .hasSize(shouldLink ? 2 : 0);
         assertThat(instanceWithSecret.members())
                 .hasSize(2)
                 .allMatch(member -> shouldLink || member.problem().contains("secret"));
@@ -252,11 +256,12 @@ class LinkSecurityTests {
         "false, true, , presents its certificate only",
         "false, true, true, "
     })
-    void release02InstanceLinksOnlyIfAllowed(boolean hasSecret, boolean hasCertificates, Boolean legacyCipher, String expectedProblem)
+    void release02InstanceLinksOnlyIfAllowed(
+            boolean hasSecret, boolean hasCertificates, Boolean legacyCipher, String expectedProblem)
             throws GeneralSecurityException {
         SSLContext sslContext = SSLContext.getDefault();
-        cluster.security =
-                new LinkSecurity(hasSecret ? SECRET : null, hasCertificates ? sslContext::createSSLEngine : null, legacyCipher);
+        cluster.security = new LinkSecurity(
+                hasSecret ? SECRET : null, hasCertificates ? sslContext::createSSLEngine : null, legacyCipher);
         SimulatedInstance a = cluster.start("a");
         cluster.advance(100);
         a.discovery.channel().receive(DESTINATION, (from, body) -> a.received.add("of 0.2"));
@@ -355,7 +360,8 @@ class LinkSecurityTests {
     }
 
     private RegistrationDetails detailsOf(SimulatedInstance instance) {
-        return RegistrationDetails.parse(cluster.registrations.get(instance.address()).details());
+        return RegistrationDetails.parse(
+                cluster.registrations.get(instance.address()).details());
     }
 
     private static List<String> linkedNodeIds(SimulatedInstance instance) {

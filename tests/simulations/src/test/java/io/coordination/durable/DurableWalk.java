@@ -121,7 +121,9 @@ final class DurableWalk {
         for (int count = random.nextInt(1, 8); count > 0; count--) {
             String key = "k" + random.nextInt(6);
             long position = tables.append(key).position();
-            unhandledOncePositions.computeIfAbsent(key, unused -> new ArrayDeque<>()).add(position);
+            unhandledOncePositions
+                    .computeIfAbsent(key, unused -> new ArrayDeque<>())
+                    .add(position);
             unhandledPerInstancePositions.add(position);
         }
         instances.stream()
@@ -146,7 +148,8 @@ final class DurableWalk {
         } else if (kind == 4) {
             instance.after(0, () -> instance.dispatcher.stop(now));
         } else {
-            instance.resumesAt = Math.max(instance.resumesAt, Math.min(FAULTS_END, now + random.nextLong(20 * NANOS_PER_SECOND)));
+            instance.resumesAt =
+                    Math.max(instance.resumesAt, Math.min(FAULTS_END, now + random.nextLong(20 * NANOS_PER_SECOND)));
         }
     }
 
@@ -271,8 +274,13 @@ final class DurableWalk {
                         .filter(release -> before.containsKey(release.key())
                                 && before.get(release.key()).owner().equals(node))
                         .forEach(release -> backoffUntil.put(
-                                release.position(), tables.now + release.backoff().toNanos() / 1_000));
-                after(delay(), shouldInjectFault(40) ? () -> dispatcher.onPollFailed(now) : () -> dispatcher.onPollCompleted(result, now));
+                                release.position(),
+                                tables.now + release.backoff().toNanos() / 1_000));
+                after(
+                        delay(),
+                        shouldInjectFault(40)
+                                ? () -> dispatcher.onPollFailed(now)
+                                : () -> dispatcher.onPollCompleted(result, now));
             });
         }
 
@@ -286,7 +294,9 @@ final class DurableWalk {
         }
 
         private long delay() {
-            return shouldInjectFault(60) ? random.nextLong(15 * NANOS_PER_SECOND) : random.nextLong(NANOS_PER_MILLI, 5 * NANOS_PER_MILLI);
+            return shouldInjectFault(60)
+                    ? random.nextLong(15 * NANOS_PER_SECOND)
+                    : random.nextLong(NANOS_PER_MILLI, 5 * NANOS_PER_MILLI);
         }
 
         private void startCall(Call call) {
@@ -299,7 +309,9 @@ final class DurableWalk {
                     tables.now >= backoffUntil.getOrDefault(position, 0L),
                     "a message was redelivered before its backoff had ended");
             after(
-                    shouldInjectFault(12) ? random.nextLong(14 * NANOS_PER_SECOND) : random.nextLong(40 * NANOS_PER_MILLI),
+                    shouldInjectFault(12)
+                            ? random.nextLong(14 * NANOS_PER_SECOND)
+                            : random.nextLong(40 * NANOS_PER_MILLI),
                     () -> dispatcher.onCallEnded(call, finishCall(call), now));
         }
 

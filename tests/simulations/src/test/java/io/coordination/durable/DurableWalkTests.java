@@ -111,7 +111,9 @@ class DurableWalkTests {
                         "a new instance starts at the head",
                         deletedUnhandled,
                         Mutant.of(
-                                Retention.class, ".orElse(progress.handledPosition(listener))", ".orElse(progress.head())")),
+                                Retention.class,
+                                ".orElse(progress.handledPosition(listener))",
+                                ".orElse(progress.head())")),
                 new Mutation(
                         "the first listeners start at the head",
                         deletedUnhandled + "|" + outOfOrder,

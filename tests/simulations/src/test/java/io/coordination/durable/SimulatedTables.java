@@ -82,7 +82,8 @@ final class SimulatedTables implements KeyTransaction {
     void advance(String listener, String node, long position) {
         Stream.of("", node)
                 .forEach(cursorNode -> cursors.computeIfPresent(
-                        id(listener, cursorNode), (id, existing) -> existing.withPosition(Math.max(existing.position(), position))));
+                        id(listener, cursorNode),
+                        (id, existing) -> existing.withPosition(Math.max(existing.position(), position))));
     }
 
     private static String id(String listener, String node) {

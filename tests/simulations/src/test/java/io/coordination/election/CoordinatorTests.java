@@ -255,7 +255,8 @@ class CoordinatorTests {
             Leadership leadership = coordinators.get(leader).leadership(GROUP).orElseThrow();
             Leader expectedLeader = new Leader(new ProcessId(leader == 0 ? "a" : "b", 1), leadership.term());
             coordinators.get(1 - leader).start();
-            while (!expectedLeader.equals(coordinators.get(1 - leader).status(GROUP).leader())) {
+            while (!expectedLeader.equals(
+                    coordinators.get(1 - leader).status(GROUP).leader())) {
                 time.advance(Duration.ofMillis(100));
             }
             assertThat(coordinators.get(leader).status(GROUP).leader()).isEqualTo(expectedLeader);

@@ -39,7 +39,8 @@ final class ElectionProcess {
         this.seenMessageCount = walk.random.nextInt(3);
         DistributedLockManager locks = new LockManagerBuilder()
                 .process(self)
-                .store(new RemoteStore(walk.storeForProcess(), walk.time, time, walk.random.split(), () -> isCutOffFromStore))
+                .store(new RemoteStore(
+                        walk.storeForProcess(), walk.time, time, walk.random.split(), () -> isCutOffFromStore))
                 .timeSource(time)
                 .scheduler(time)
                 .executor(time::execute)
@@ -113,7 +114,7 @@ final class ElectionProcess {
         });
     }
 
-    void work() {
+    void runLeaderWork() {
         time.execute(() -> {
             try {
                 coordinator.callAsLeader(ElectionWalk.GROUP, leadership -> {

@@ -57,7 +57,8 @@ final class ElectionWalk {
      */
     record InjectedDefect(String unguardedLockName, Duration stopWithin) {
 
-        static final InjectedDefect NONE = new InjectedDefect("", GroupSettings.defaults().stopWithin());
+        static final InjectedDefect NONE =
+                new InjectedDefect("", GroupSettings.defaults().stopWithin());
     }
 
     ElectionWalk(long seed, InjectedDefect defect) {
@@ -114,7 +115,8 @@ final class ElectionWalk {
             links.restore(node, other);
         } else if (roll < 50) {
             process.isCutOffFromStore = !process.isCutOffFromStore;
-            addTrace(process.self + (process.isCutOffFromStore ? " cannot reach the store" : " can reach the store again"));
+            addTrace(process.self
+                    + (process.isCutOffFromStore ? " cannot reach the store" : " can reach the store again"));
         } else if (roll < 55) {
             process.stepDown();
         } else if (roll < 60) {
@@ -123,7 +125,7 @@ final class ElectionWalk {
             addTrace(process.self + " leaves");
             process.leave();
         } else {
-            process.work();
+            process.runLeaderWork();
         }
     }
 
@@ -167,7 +169,8 @@ final class ElectionWalk {
         Leader expectedLeader = new Leader(currentLeader.self, currentLeader.term());
         for (ElectionProcess process : running.values()) {
             if (!expectedLeader.equals(process.reportedLeader())) {
-                throw createViolation(process.self + " shows " + process.reportedLeader() + " as leader instead of " + expectedLeader);
+                throw createViolation(process.self + " shows " + process.reportedLeader() + " as leader instead of "
+                        + expectedLeader);
             }
         }
         int highestPriority = running.values().stream()

@@ -38,18 +38,22 @@ final class RemoteStore implements LeaseStore {
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        this.<AcquireAnswer>call(answer -> store.acquire(request, answer), reply, new AcquireAnswer.Unknown(timeoutException()));
+        this.<AcquireAnswer>call(
+                answer -> store.acquire(request, answer), reply, new AcquireAnswer.Unknown(timeoutException()));
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        this.<RenewAnswer>call(answer -> store.renew(request, answer), reply, new RenewAnswer.Unknown(timeoutException()));
+        this.<RenewAnswer>call(
+                answer -> store.renew(request, answer), reply, new RenewAnswer.Unknown(timeoutException()));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         this.<ReleaseAnswer>call(
-                answer -> store.release(resource, ticket, answer), reply, new ReleaseAnswer.Unknown(timeoutException()));
+                answer -> store.release(resource, ticket, answer),
+                reply,
+                new ReleaseAnswer.Unknown(timeoutException()));
     }
 
     private <A> void call(Consumer<Consumer<? super A>> request, Consumer<? super A> reply, A timeoutAnswer) {
@@ -61,7 +65,8 @@ final class RemoteStore implements LeaseStore {
             }
         };
         processTime.at(time.now().nanos() + 500 * NANOS_PER_MILLI, () -> replyOnce.accept(timeoutAnswer));
-        runAfterNetworkDelay(() -> request.accept(answer -> runAfterNetworkDelay(() -> processTime.execute(() -> replyOnce.accept(answer)))));
+        runAfterNetworkDelay(() -> request.accept(
+                answer -> runAfterNetworkDelay(() -> processTime.execute(() -> replyOnce.accept(answer)))));
     }
 
     /** Delays an action on the network, which keeps running while processes are paused. */

@@ -154,7 +154,8 @@ final class BoxOfficeSimulation {
             OrderState state = instance.state(order);
             if (cents != (seatsByOrder.containsKey(order) ? Theatre.PRICE : 0)
                     || (state == OrderState.ISSUED) != seatsByOrder.containsKey(order)) {
-                reportProblem(order + " has paid " + cents + ", is " + state + ", and has the seat " + seatsByOrder.get(order));
+                reportProblem(order + " has paid " + cents + ", is " + state + ", and has the seat "
+                        + seatsByOrder.get(order));
             }
         });
         reportedOutcomes.forEach((order, isSold) -> {
@@ -197,7 +198,8 @@ final class BoxOfficeSimulation {
      * Sends work to the database, which runs it regardless of what happens to the process. The process receives the
      * result when it next runs.
      */
-    void runTransaction(BoxOfficeInstance boxOffice, Runnable work, Consumer<? super @Nullable RuntimeException> reply) {
+    void runTransaction(
+            BoxOfficeInstance boxOffice, Runnable work, Consumer<? super @Nullable RuntimeException> reply) {
         long latency = NANOS_PER_MILLI * (1 + random.nextInt(random.nextInt(10) == 0 ? 1_500 : 20));
         time.at(time.now().nanos() + latency, () -> {
             RuntimeException[] failure = {null};

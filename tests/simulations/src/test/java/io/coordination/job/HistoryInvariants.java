@@ -37,7 +37,8 @@ final class HistoryInvariants {
     /** Called when the instance that ran the job has recorded the end of its run. */
     void recordedEnd(Attempt attempt, JobRun run) {
         world.require(
-                attempt.recordedOutcome == null || (attempt.recordedOutcome == Outcome.CRASHED && attempt.wasConsideredCrashed),
+                attempt.recordedOutcome == null
+                        || (attempt.recordedOutcome == Outcome.CRASHED && attempt.wasConsideredCrashed),
                 "a run is recorded twice",
                 attempt);
         world.require(run.outcome() == attempt.outcome, "the history has a wrong outcome", List.of(attempt, run));
@@ -88,17 +89,25 @@ final class HistoryInvariants {
         world.require((status.running() != null) == isClaimed, "the status has a wrong current run", status);
         world.require(
                 status.failures() == failuresSinceSuccess.size(), "the status has a wrong count of failures", status);
-        long recordedEnd = status.lastSuccess() == null ? 0 : status.lastSuccess().toEpochMilli();
-        world.require(Math.abs(recordedEnd - lastSuccess) <= TOLERANCE_MILLIS, "the status has a wrong last success", status);
+        long recordedEnd =
+                status.lastSuccess() == null ? 0 : status.lastSuccess().toEpochMilli();
+        world.require(
+                Math.abs(recordedEnd - lastSuccess) <= TOLERANCE_MILLIS, "the status has a wrong last success", status);
         if (status.isFailingRepeatedly()) {
             world.count("jobs that keep failing");
         }
         long overdueThreshold = world.now() - OVERDUE_AFTER_MILLIS;
         if (status.overdue()) {
             world.count("overdue jobs");
-            world.require(earliestTick < overdueThreshold + TOLERANCE_MILLIS, "an on-time job is reported as overdue", status);
+            world.require(
+                    earliestTick < overdueThreshold + TOLERANCE_MILLIS,
+                    "an on-time job is reported as overdue",
+                    status);
         } else if (!isClaimed && earliestTick > 0) {
-            world.require(latestTick > overdueThreshold - TOLERANCE_MILLIS, "a stopped job is not reported as overdue", status);
+            world.require(
+                    latestTick > overdueThreshold - TOLERANCE_MILLIS,
+                    "a stopped job is not reported as overdue",
+                    status);
         }
     }
 }

@@ -89,7 +89,10 @@ final class JobMutations {
                 new Mutation(
                         "a run sends no heartbeats",
                         FALSE_CRASH,
-                        Mutant.of(LocalRun.class, "boolean isSendingHeartbeats(ClockReading now) {", "$0 if (true) return false;")),
+                        Mutant.of(
+                                LocalRun.class,
+                                "boolean isSendingHeartbeats(ClockReading now) {",
+                                "$0 if (true) return false;")),
                 new Mutation(
                         "a heartbeat does not reset the crash timeout",
                         EARLY_CRASH,
@@ -106,7 +109,10 @@ final class JobMutations {
                 new Mutation(
                         "a pause of all instances counts toward the crash timeout",
                         FALSE_CRASH,
-                        Mutant.of(JobView.class, "Math.min(now.nanos() - readAt, leaseNanos / 2)", "now.nanos() - readAt")),
+                        Mutant.of(
+                                JobView.class,
+                                "Math.min(now.nanos() - readAt, leaseNanos / 2)",
+                                "now.nanos() - readAt")),
                 new Mutation(
                         "a crash is never assumed",
                         "a claim stays in the store",
@@ -156,12 +162,16 @@ final class JobMutations {
         return Stream.of(
                 new Mutation(
                         "ticks follow the wall clock of the instance",
-                        "a tick runs early|a tick is not in the schedule|a missed tick runs without catchUp|" + TICK_MISSED,
+                        "a tick runs early|a tick is not in the schedule|a missed tick runs without catchUp|"
+                                + TICK_MISSED,
                         Mutant.of(StoreClock.class, "long receivedAt) {", "$0 if (true) return;")),
                 new Mutation(
                         "the end of a run does not move the cursor",
                         TICK_TOO_SOON,
-                        Mutant.of(LocalRun.class, END_OF_RUN_CODE, "$0.withCursors(state.cursors(), state.lastCronTick())")),
+                        Mutant.of(
+                                LocalRun.class,
+                                END_OF_RUN_CODE,
+                                "$0.withCursors(state.cursors(), state.lastCronTick())")),
                 new Mutation(
                         "a time shared by two schedules runs for each of them",
                         TICK_TOO_SOON,

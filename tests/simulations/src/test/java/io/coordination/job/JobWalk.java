@@ -126,7 +126,8 @@ final class JobWalk {
 
     private Optional<SimulatedInstance> findInstanceHealthySince(long time) {
         return instances.stream()
-                .filter(instance -> haltedUntil < time - RECOVERY_MILLIS && instance.isHealthySince(time - RECOVERY_MILLIS))
+                .filter(instance ->
+                        haltedUntil < time - RECOVERY_MILLIS && instance.isHealthySince(time - RECOVERY_MILLIS))
                 .findFirst();
     }
 
@@ -175,7 +176,9 @@ final class JobWalk {
                 inject(fault, instance);
             });
         }
-        world.scheduleAt(Math.min(faultsEndAt, world.now() + world.randomBetween(0, 2 * scenario.meanFaultInterval())), this::scheduleNextFault);
+        world.scheduleAt(
+                Math.min(faultsEndAt, world.now() + world.randomBetween(0, 2 * scenario.meanFaultInterval())),
+                this::scheduleNextFault);
     }
 
     private void inject(Fault fault, SimulatedInstance instance) {

@@ -1,8 +1,8 @@
 package io.coordination.job;
 
+import io.coordination.job.FaultTriggers.Point;
 import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.job.JobRun.Outcome;
-import io.coordination.job.FaultTriggers.Point;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -39,7 +39,8 @@ final class SimulatedInstance implements JobStore {
         world = walk.world;
         machine = new Machine(world, name);
         freeThreads = world.chanceOneIn(3) ? 1 : walk.scenario.jobs().size();
-        registry = new JobRegistry(() -> this, name, () -> name + "-" + nextOwnerNumber++, machine::execute, machine, machine);
+        registry = new JobRegistry(
+                () -> this, name, () -> name + "-" + nextOwnerNumber++, machine::execute, machine, machine);
         for (WalkJob job : walk.scenario.jobs()) {
             for (Schedule schedule : job.schedules()) {
                 Object unused = registry.add(
@@ -125,12 +126,14 @@ final class SimulatedInstance implements JobStore {
             return;
         }
         walk.ticks(attempt.job).onStart(attempt);
-        boolean isLong = walk.isInjectingFaults() && world.chanceOneIn(walk.faultTriggers.isRegistered(attempt.job, Point.DURING_RUN) ? 2 : 12);
+        boolean isLong = walk.isInjectingFaults()
+                && world.chanceOneIn(walk.faultTriggers.isRegistered(attempt.job, Point.DURING_RUN) ? 2 : 12);
         long maxHalfDuration = isLong ? walk.scenario.lease() : walk.scenario.maxRunDuration() / 2;
         machine.schedule(world.randomBetween(0, maxHalfDuration), () -> {
             walk.faultTriggers.onReached(attempt.job, Point.DURING_RUN, this);
             // The second half begins after a pause of the process
-            machine.execute(() -> machine.schedule(world.randomBetween(0, maxHalfDuration), () -> finish(attempt, firing)));
+            machine.execute(
+                    () -> machine.schedule(world.randomBetween(0, maxHalfDuration), () -> finish(attempt, firing)));
         });
     }
 

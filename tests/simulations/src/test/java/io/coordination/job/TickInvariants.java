@@ -61,7 +61,9 @@ final class TickInvariants {
         if (previous != null && !previous.claim.isSameAs(running)) {
             world.require(running == null, "a claim replaces another claim", previous);
             world.require(
-                    !previous.hasStarted || previous.recordedOutcome != null, "a run is missing from the history", previous);
+                    !previous.hasStarted || previous.recordedOutcome != null,
+                    "a run is missing from the history",
+                    previous);
             history.onClaimRemoved();
             occupiedUntil = world.now();
         }
@@ -72,7 +74,10 @@ final class TickInvariants {
                         .findAny()
                         .orElseGet(() -> onClaim(new Attempt(job.name(), writer, running)));
         world.require(
-                storedAttempt == null || storedAttempt.equals(previous) || storedAttempt.recordedOutcome == null || storedAttempt.equals(lastRecorded),
+                storedAttempt == null
+                        || storedAttempt.equals(previous)
+                        || storedAttempt.recordedOutcome == null
+                        || storedAttempt.equals(lastRecorded),
                 "a crashed run claims the job again after a later run",
                 job.name());
         writtenAt = world.now();
@@ -99,7 +104,10 @@ final class TickInvariants {
         long tick = attempt.tick();
         long since = attempt.machine.startedAt + job.initialDelay() - TOLERANCE_MILLIS;
         world.require(world.now() >= since, "a tick runs within the initial delay", attempt);
-        world.require(tick >= history.earliestTick() - TOLERANCE_MILLIS, "a tick follows the previous tick too soon", attempt);
+        world.require(
+                tick >= history.earliestTick() - TOLERANCE_MILLIS,
+                "a tick follows the previous tick too soon",
+                attempt);
         if (job.expected() instanceof ExpectedTicks.FixedTimes fixedTimes) {
             world.require(fixedTimes.times().contains(tick), "a tick is not in the schedule", attempt);
             world.require(job.catchUp() > 0 || tick >= since, "a missed tick runs without catchUp", attempt);
@@ -107,7 +115,10 @@ final class TickInvariants {
         // The limit applies to each schedule
         world.require(
                 job.schedules().size() > 1
-                        || job.expected().ticksBetween(tick, attempt.claimedAt()).size() <= job.catchUp(),
+                        || job.expected()
+                                        .ticksBetween(tick, attempt.claimedAt())
+                                        .size()
+                                <= job.catchUp(),
                 "more ticks are caught up than catchUp allows",
                 attempt);
         if (attempt.claim.tick().cause() == JobTick.Cause.CATCH_UP) {
@@ -128,7 +139,9 @@ final class TickInvariants {
             history.recordedEnd(attempt, run);
         } else {
             world.require(
-                    world.now() - writtenAt >= lease - TOLERANCE_MILLIS, "a crash is recorded within the lease", attempt);
+                    world.now() - writtenAt >= lease - TOLERANCE_MILLIS,
+                    "a crash is recorded within the lease",
+                    attempt);
             world.require(
                     !attempt.isConfirmed || attempt.machine.isolatedUntil >= writtenAt,
                     "a healthy instance is considered crashed",
@@ -200,7 +213,8 @@ final class TickInvariants {
 
     /** Requires that no tick up to {@code time} was lost. Called long after the faults ended at that time. */
     void requireAllTicksUntil(long time) {
-        world.require(storedAttempt == null || storedAttempt.claimedAt() > time, "a claim stays in the store", job.name());
+        world.require(
+                storedAttempt == null || storedAttempt.claimedAt() > time, "a claim stays in the store", job.name());
         if (!job.hasRetriesAndCatchUp()) {
             return;
         }

@@ -44,7 +44,12 @@ record WalkJob(
 
     static WalkJob rate(Duration period) {
         return new WalkJob(
-                "rate", List.of(new Schedule.FixedRate(period)), new ExpectedTicks.FixedRate(period.toMillis()), 0, 0, 0);
+                "rate",
+                List.of(new Schedule.FixedRate(period)),
+                new ExpectedTicks.FixedRate(period.toMillis()),
+                0,
+                0,
+                0);
     }
 
     static WalkJob delay(Duration delay, Duration initialDelay) {

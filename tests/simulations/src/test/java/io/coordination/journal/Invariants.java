@@ -1,7 +1,7 @@
 package io.coordination.journal;
 
-import io.coordination.journal.WalkStep.RollbackDefect;
 import io.coordination.journal.WalkStep.Kind;
+import io.coordination.journal.WalkStep.RollbackDefect;
 import io.coordination.operation.RollbackContext;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,7 +109,9 @@ final class Invariants {
         End earlier = verdicts.putIfAbsent(attempt, verdict);
         if (verdict.isSuccess()) {
             require(earlier == null, "a success is committed after an abort", attempt);
-            stepsBegunIn(attempt).stream().filter(step -> verdict.isStepKept(step.id)).forEach(this::markKept);
+            stepsBegunIn(attempt).stream()
+                    .filter(step -> verdict.isStepKept(step.id))
+                    .forEach(this::markKept);
             walk.count(verdict.excludedSteps().isEmpty() ? "successes" : "partial successes");
         } else if (!writer.equals(owner) && walk.isAlive(owner)) {
             walk.count("wrong suspicions");
@@ -177,7 +179,9 @@ final class Invariants {
                 step);
         if (!repeatedAttempts.contains(attempt)) {
             require(
-                    step.rollbackDefect != RollbackDefect.KILLS || !walk.hasFaultyRollbacks || step.recoveryCount <= StoredAttempt.MAX_CRASHES,
+                    step.rollbackDefect != RollbackDefect.KILLS
+                            || !walk.hasFaultyRollbacks
+                            || step.recoveryCount <= StoredAttempt.MAX_CRASHES,
                     "a rollback keeps killing instances",
                     step);
             for (WalkStep other : stepsBegunIn(attempt)) {
@@ -204,8 +208,8 @@ final class Invariants {
     WalkStep findUnsettledStep(Set<String> stuck) {
         return steps.values().stream()
                 .filter(step -> needsRollback(step) && !stuck.contains(step.id))
-                .filter(step ->
-                        step.undoneEffects < (step.instance.tasks.isDead || step.isLateEffectKept ? 0 : step.effectCount))
+                .filter(step -> step.undoneEffects
+                        < (step.instance.tasks.isDead || step.isLateEffectKept ? 0 : step.effectCount))
                 .findFirst()
                 .orElse(null);
     }

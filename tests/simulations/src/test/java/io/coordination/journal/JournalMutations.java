@@ -37,7 +37,8 @@ final class JournalMutations {
                 new Mutation(
                         "a commit counts although the insert of the verdict has failed",
                         STEP_LOST,
-                        Mutant.of(RunningAttempt.class, "isVerdictInserted && verdictTransaction", "verdictTransaction")),
+                        Mutant.of(
+                                RunningAttempt.class, "isVerdictInserted && verdictTransaction", "verdictTransaction")),
                 new Mutation(
                         "a transaction commits although another verdict exists",
                         LATE_COMMIT,
@@ -98,7 +99,8 @@ final class JournalMutations {
                 new Mutation(
                         "a repeated rollback ignores a later call",
                         "a repeated rollback may undo a later call",
-                        Mutant.of(LateStepRecorder.class, "step.needsRollback() && !isSkipped", "step.needsRollback()")),
+                        Mutant.of(
+                                LateStepRecorder.class, "step.needsRollback() && !isSkipped", "step.needsRollback()")),
                 new Mutation(
                         "a success releases its id",
                         "an id has succeeded twice",

@@ -27,7 +27,8 @@ final class JournalWalk {
 
     private static final int CALLS = 24;
     private static final int INSTANCES = 3;
-    private static final Pattern OWNER_ID_PATTERN = Pattern.compile("([0-9a-f]{20})(?:0{10}([0-9a-f]{2})(?:0000(\\d\\d))?)?");
+    private static final Pattern OWNER_ID_PATTERN =
+            Pattern.compile("([0-9a-f]{20})(?:0{10}([0-9a-f]{2})(?:0000(\\d\\d))?)?");
 
     final Random random;
     final VirtualTimeScheduler scheduler = new VirtualTimeScheduler();
@@ -133,7 +134,10 @@ final class JournalWalk {
         awaitSettled();
         await(() -> !tables.hasSteps(), "steps remain after the retention period");
         // An end row that is written after its step was deleted is never removed
-        invariants.require(!hasOnlyKillsAndOutages || !tables.hasEnds(), "end records remain after the retention period", "the end of the simulation");
+        invariants.require(
+                !hasOnlyKillsAndOutages || !tables.hasEnds(),
+                "end records remain after the retention period",
+                "the end of the simulation");
     }
 
     private boolean isHealthy(SimulatedInstance instance) {

@@ -1,7 +1,7 @@
 package io.coordination.journal;
 
-import io.coordination.journal.WalkStep.RollbackDefect;
 import io.coordination.journal.WalkStep.Kind;
+import io.coordination.journal.WalkStep.RollbackDefect;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.operation.Operation;
@@ -45,7 +45,9 @@ final class SimulatedApplication {
                 .rollback(this::undo)
                 .lockNames(LOCK.name())
                 .register();
-        operationWithoutRollback = instance.durableOperations.define("note", String.class, String.class).register();
+        operationWithoutRollback = instance.durableOperations
+                .define("note", String.class, String.class)
+                .register();
     }
 
     /** Calls an outermost operation, sometimes in a transaction of the caller. */
@@ -87,7 +89,9 @@ final class SimulatedApplication {
         String id = kind != Kind.PLAIN && random.nextInt(3) == 0
                 ? (outer == null ? "order-" : "item-") + kind + "-" + random.nextInt(3)
                 : null;
-        RollbackDefect flaw = random.nextInt(40) == 0 ? RollbackDefect.FAILS : random.nextInt(150) == 0 ? RollbackDefect.KILLS : RollbackDefect.NONE;
+        RollbackDefect flaw = random.nextInt(40) == 0
+                ? RollbackDefect.FAILS
+                : random.nextInt(150) == 0 ? RollbackDefect.KILLS : RollbackDefect.NONE;
         WalkStep step = invariants.add(name -> new WalkStep(name, instance, outer, kind, id, flaw));
         step.usesAttemptId = kind != Kind.DURABLE || random.nextBoolean();
         step.isLocked = outer == null ? !walk.hasOnlyKillsAndOutages && random.nextInt(4) == 0 : outer.isLocked;

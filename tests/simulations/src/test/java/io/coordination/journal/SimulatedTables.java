@@ -187,12 +187,14 @@ final class SimulatedTables {
     }
 
     List<String> findStuck() {
-        return findIds(row -> row.isOpenRoot() && !row.progress.problem().isEmpty()).toList();
+        return findIds(row -> row.isOpenRoot() && !row.progress.problem().isEmpty())
+                .toList();
     }
 
     List<String> attemptsHoldingLocks(Collection<Resource> locks) {
         List<String> attempts = new ArrayList<>();
-        findIds(row -> row.progress.state() != Progress.State.CLOSED && !Collections.disjoint(row.intent.locks(), locks))
+        findIds(row -> row.progress.state() != Progress.State.CLOSED
+                        && !Collections.disjoint(row.intent.locks(), locks))
                 .map(Intent::attemptIdOf)
                 .distinct()
                 .forEach(attempt -> {

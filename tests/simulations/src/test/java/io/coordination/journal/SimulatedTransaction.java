@@ -42,7 +42,8 @@ final class SimulatedTransaction implements Journal.Transaction {
             hasEnded = true;
             instance.durableOperations.ensureNotAborted();
             outcome = Commit.UNANSWERED;
-            isCommitted = instance.journal.callWithMoreFaults("commit", String.valueOf(endWithCommit), () -> commit(onCommit));
+            isCommitted = instance.journal.callWithMoreFaults(
+                    "commit", String.valueOf(endWithCommit), () -> commit(onCommit));
             outcome = isCommitted ? Commit.CONFIRMED : Commit.REFUSED;
             if (!isCommitted) {
                 throw new IllegalStateException("duplicate key");
@@ -97,7 +98,8 @@ final class SimulatedTransaction implements Journal.Transaction {
     /** As on MariaDB, a failure aborts only the statement. */
     @Override
     public boolean end(End end) {
-        return instance.journal.callWithMoreFaults("end in transaction", end, () -> !hasEnded && walk.tables.endInTransaction(this, end));
+        return instance.journal.callWithMoreFaults(
+                "end in transaction", end, () -> !hasEnded && walk.tables.endInTransaction(this, end));
     }
 
     @Override

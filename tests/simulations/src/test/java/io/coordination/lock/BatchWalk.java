@@ -292,7 +292,8 @@ final class BatchWalk {
                     LeaseRequest request = acquire.request();
                     submit(StoreCall.acquire(
                             request,
-                            expectSingleReply(answer -> locks.get(request.resource()).onAcquireResponse(request, answer, now()))));
+                            expectSingleReply(answer ->
+                                    locks.get(request.resource()).onAcquireResponse(request, answer, now()))));
                 } else if (effect instanceof Effect.Renew renew) {
                     LeaseRequest request = renew.request();
                     count(
@@ -301,10 +302,13 @@ final class BatchWalk {
                                     : "repeated renewals");
                     submit(StoreCall.renew(
                             request,
-                            expectSingleReply(answer -> locks.get(request.resource()).onRenewResponse(request, answer, now()))));
+                            expectSingleReply(
+                                    answer -> locks.get(request.resource()).onRenewResponse(request, answer, now()))));
                 } else if (effect instanceof Effect.Release release) {
                     submit(StoreCall.release(
-                            release.resource(), release.ticket(), expectSingleReply(answer -> onReleaseAnswer(release, answer))));
+                            release.resource(),
+                            release.ticket(),
+                            expectSingleReply(answer -> onReleaseAnswer(release, answer))));
                 } else if (effect instanceof Effect.DeliverGrant delivery) {
                     onGranted(delivery.grant());
                 }

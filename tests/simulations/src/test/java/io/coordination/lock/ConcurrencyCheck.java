@@ -73,6 +73,7 @@ public final class ConcurrencyCheck {
                 name -> name.startsWith("org.slf4j.")
                         || name.startsWith("ch.qos.logback.")
                         || name.startsWith("java.time.")
-                        || IGNORED_CLASSES.stream().anyMatch(value -> value.getName().equals(name)));
+                        || IGNORED_CLASSES.stream()
+                                .anyMatch(value -> value.getName().equals(name)));
     }
 }

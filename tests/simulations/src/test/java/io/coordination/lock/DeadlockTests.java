@@ -66,7 +66,8 @@ class DeadlockTests {
     @Test
     void exceptionShowsCycleAndRemedy() throws Exception {
         Object outcome = locks.call(B, OPTIONS, held -> {
-            CallerThread other = startBlockedCaller("other", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B)));
+            CallerThread other =
+                    startBlockedCaller("other", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B)));
             acquireAndRelease(A);
             return other.outcome();
         });

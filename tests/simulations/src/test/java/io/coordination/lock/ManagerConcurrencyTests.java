@@ -33,7 +33,8 @@ class ManagerConcurrencyTests {
     /** Uses a store that may grant a lease twice, to show that these checks detect the fault. */
     @Test
     void twoHoldersAreDetected() {
-        assertThatThrownBy(() -> ConcurrencyCheck.runStressTest(FaultyWaitingSubject.class, WaitingSpecification.class, 200))
+        assertThatThrownBy(() ->
+                        ConcurrencyCheck.runStressTest(FaultyWaitingSubject.class, WaitingSpecification.class, 200))
                 .isInstanceOf(LincheckAssertionError.class)
                 .hasMessageContaining("Invalid execution results");
     }

@@ -104,7 +104,10 @@ class MinimumHoldMutationTests {
                         "waits for the hold"),
                 mutation(
                         "the wall clock ends a hold",
-                        Mutant.of(MinimumHolds.class, "!hold.canStoreKeepRemainder(now)", "$0 || hold.hasElapsedByAnyClock(now)"),
+                        Mutant.of(
+                                MinimumHolds.class,
+                                "!hold.canStoreKeepRemainder(now)",
+                                "$0 || hold.hasElapsedByAnyClock(now)"),
                         MinimumHoldTests::wallClockJumpDoesNotEndHold,
                         "the store decides"),
                 mutation(

@@ -197,10 +197,11 @@ class MinimumHoldTests extends MinimumHoldFixture {
 
     @Test
     void asyncCallWritesHoldsBeforeBodyRuns() {
-        CompletableFuture<Boolean> unused = local.callAllAsync(LockSet.of(List.of(JOB, REPORT), WITH_MINIMUM_HOLD), lease -> {
-            setConnectionFault(Fault.SILENT);
-            return new CompletableFuture<>();
-        });
+        CompletableFuture<Boolean> unused =
+                local.callAllAsync(LockSet.of(List.of(JOB, REPORT), WITH_MINIMUM_HOLD), lease -> {
+                    setConnectionFault(Fault.SILENT);
+                    return new CompletableFuture<>();
+                });
 
         crash();
 
@@ -249,8 +250,10 @@ class MinimumHoldTests extends MinimumHoldFixture {
     @Test
     void holdIsRewrittenIfRenewalsShortenLease() {
         RenewalRecordingStore recordingStore = new RenewalRecordingStore();
-        Lease lease =
-                builder("old", recordingStore).build().acquireAsync(JOB, WITH_MINIMUM_HOLD).join();
+        Lease lease = builder("old", recordingStore)
+                .build()
+                .acquireAsync(JOB, WITH_MINIMUM_HOLD)
+                .join();
         time.advance(Duration.ofMinutes(1));
 
         lease.close();

@@ -56,7 +56,8 @@ class MinimumHoldWithVotersTests {
     @ParameterizedTest(name = "lease {0} s, hold {1} s: {2} s")
     @CsvSource({"30, 8, 10", "30, 300, 10", "4, 8, 4"})
     void lockIsKeptForOneLeaseAfterCrash(int lease, int holdSeconds, int expectedSeconds) {
-        LockOptions options = DEFAULTS.withLease(Duration.ofSeconds(lease)).withMinimumHold(Duration.ofSeconds(holdSeconds));
+        LockOptions options =
+                DEFAULTS.withLease(Duration.ofSeconds(lease)).withMinimumHold(Duration.ofSeconds(holdSeconds));
         local.acquireAsync(JOB, options).join().close();
 
         connection.onRenew(Fault.SILENT);
@@ -108,7 +109,8 @@ class MinimumHoldWithVotersTests {
      */
     private long secondsUntilFree() {
         long start = voters.time().nanos();
-        CompletableFuture<Long> nanosUntilGranted = remote.acquireAsync(JOB, DEFAULTS.withWaitAtMost(Duration.ofMinutes(6)))
+        CompletableFuture<Long> nanosUntilGranted = remote.acquireAsync(
+                        JOB, DEFAULTS.withWaitAtMost(Duration.ofMinutes(6)))
                 .thenApply(lease -> voters.time().nanos() - start);
         voters.pass(Duration.ofMinutes(6));
         return Duration.ofNanos(nanosUntilGranted.join()).toSeconds();

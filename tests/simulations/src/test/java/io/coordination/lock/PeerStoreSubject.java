@@ -87,7 +87,9 @@ public class PeerStoreSubject {
             Thread.onSpinWait();
         }
         TreeSet<String> leasedResources = new TreeSet<>();
-        state.get().leases().forEach(lease -> leasedResources.add(lease.resource().key()));
+        state.get()
+                .leases()
+                .forEach(lease -> leasedResources.add(lease.resource().key()));
         return leasedResources.toString();
     }
 

@@ -178,7 +178,9 @@ class PermitTests {
 
         time.advance(Duration.ofMinutes(1));
 
-        assertThat(List.of(waiting, singleAttempt)).map(PermitTests::failureReason).containsOnly(Reason.STORE_UNAVAILABLE);
+        assertThat(List.of(waiting, singleAttempt))
+                .map(PermitTests::failureReason)
+                .containsOnly(Reason.STORE_UNAVAILABLE);
     }
 
     @Test
@@ -198,9 +200,11 @@ class PermitTests {
     @Test
     void waitingForPermitsCountsAgainstResourceLimit() {
         IntStream.range(0, 1_000).forEach(i -> acquire(remote, THOUSAND_PERMITS));
-        DistributedLockManager limitedManager = builder("small").maximumResources(100).build();
+        DistributedLockManager limitedManager =
+                builder("small").maximumResources(100).build();
 
-        assertThat(failureReason(limitedManager.acquireAsync(EXPORTS, THOUSAND_PERMITS))).isEqualTo(Reason.FULL);
+        assertThat(failureReason(limitedManager.acquireAsync(EXPORTS, THOUSAND_PERMITS)))
+                .isEqualTo(Reason.FULL);
         assertThat(limitedManager.whenIdle()).isDone();
     }
 

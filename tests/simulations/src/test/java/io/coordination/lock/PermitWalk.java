@@ -256,7 +256,8 @@ final class PermitWalk {
         }
 
         /** Requests arrive in the order in which they were sent. */
-        private <A> void send(Consumer<Consumer<A>> call, Consumer<? super A> reply, Function<Throwable, A> unknownResponseFactory) {
+        private <A> void send(
+                Consumer<Consumer<A>> call, Consumer<? super A> reply, Function<Throwable, A> unknownResponseFactory) {
             boolean isLost = injectFault("lost requests");
             if (isLost || injectFault("early timeouts")) {
                 schedule(randomDelay(), () -> reply.accept(unknownResponseFactory.apply(new TimeoutException())));

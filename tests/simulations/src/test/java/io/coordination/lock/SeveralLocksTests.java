@@ -121,7 +121,8 @@ class SeveralLocksTests {
                 .hasMessageContaining("(1 of 2) took most of that time")
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
-                        notAcquired -> assertThat(notAcquired.reason()).isEqualTo(LockNotAcquiredException.Reason.BUSY));
+                        notAcquired ->
+                                assertThat(notAcquired.reason()).isEqualTo(LockNotAcquiredException.Reason.BUSY));
     }
 
     @Test

@@ -104,7 +104,8 @@ class StripeTests {
         stripe.step(seat(0), (lock, now) -> lock.acquire(OPTIONS, HOLDER, now));
 
         List<Long> nanosUntilDue = new ArrayList<>();
-        stripe.forEach((resource, lock) -> nanosUntilDue.add(lock.due() - time.now().nanos()));
+        stripe.forEach(
+                (resource, lock) -> nanosUntilDue.add(lock.due() - time.now().nanos()));
 
         assertThat(nanosUntilDue)
                 .singleElement()

@@ -36,7 +36,8 @@ class StripedLockManagerTests {
     private final VirtualTime time = new VirtualTime();
     private final LocalLeaseStore store = new LocalLeaseStore(time);
     private final FaultyStore faultyStore = new FaultyStore(store);
-    private final DistributedLockManager locks = builder("here").store(faultyStore).build();
+    private final DistributedLockManager locks =
+            builder("here").store(faultyStore).build();
 
     @Test
     void statusReportsHolderAndTimes() throws InterruptedException {
@@ -56,7 +57,8 @@ class StripedLockManagerTests {
                         0,
                         null));
 
-        DistributedLockManager otherManager = builder("there").store(faultyStore).build();
+        DistributedLockManager otherManager =
+                builder("there").store(faultyStore).build();
         CompletableFuture<Lease> waiting = otherManager.acquireAsync(SEAT, OPTIONS);
         assertThat(waiting).isNotDone();
         assertThat(otherManager.locks())
@@ -115,7 +117,8 @@ class StripedLockManagerTests {
 
     @Test
     void refusedAndCanceledWaitersFreeTheirSlots() throws InterruptedException {
-        DistributedLockManager limitedManager = builder("small").maximumWaiting(1).build();
+        DistributedLockManager limitedManager =
+                builder("small").maximumWaiting(1).build();
         limitedManager.acquire(SEAT, OPTIONS);
         for (int i = 0; i < 3; i++) {
             assertThat(limitedManager.tryAcquire(SEAT, NO_WAIT)).isEmpty();

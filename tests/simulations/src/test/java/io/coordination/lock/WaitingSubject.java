@@ -49,8 +49,9 @@ public class WaitingSubject {
 
     @Operation
     public int incrementAsync(@Param(name = "manager") int manager) {
-        try (Lease lease =
-                managers.get(manager).acquireAsync(SEAT, DeterministicEnvironment.LONG_WAIT).join()) {
+        try (Lease lease = managers.get(manager)
+                .acquireAsync(SEAT, DeterministicEnvironment.LONG_WAIT)
+                .join()) {
             return incrementUnderLease(lease);
         }
     }

@@ -52,7 +52,7 @@ final class Walk {
     private final boolean hasMinimumHolds;
     private long lastToken;
     private int incarnations;
-    private boolean healed;
+    private boolean faultsStopped;
 
     Walk(long seed, Map<String, Integer> counts, boolean traced) {
         this.random = new Random(seed);
@@ -106,7 +106,7 @@ final class Walk {
      * verifies that no state remains.
      */
     private void stopFaultsAndDrain() {
-        healed = true;
+        faultsStopped = true;
         log("healed");
         for (int i = 0; i < 2_000; i++) {
             while (!messages.isEmpty()) {
@@ -137,7 +137,7 @@ final class Walk {
         }
         int oldestOrNewest = random.nextBoolean() ? 0 : messages.size() - 1;
         Runnable message = messages.get(random.nextInt(4) == 0 ? random.nextInt(messages.size()) : oldestOrNewest);
-        if (healed || random.nextInt(8) > 0) {
+        if (faultsStopped || random.nextInt(8) > 0) {
             messages.remove(message);
         } else {
             count("duplicates");
@@ -149,7 +149,7 @@ final class Walk {
         for (int i = 0; i < ticks; i++) {
             tick++;
             for (SimulatedProcess process : processes) {
-                if (process.lock.due() <= now().nanos() && (healed || tick >= process.asleepUntil)) {
+                if (process.lock.due() <= now().nanos() && (faultsStopped || tick >= process.asleepUntil)) {
                     process.lock.tick(now());
                     process.drainEffects();
                     require(
@@ -201,7 +201,7 @@ final class Walk {
     }
 
     private boolean shouldLoseMessage() {
-        return !healed && random.nextInt(12) == 0;
+        return !faultsStopped && random.nextInt(12) == 0;
     }
 
     // ---- a simulated process

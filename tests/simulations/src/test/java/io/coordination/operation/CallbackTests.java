@@ -63,8 +63,8 @@ class CallbackTests {
         ops.occupySlot();
         OperationHandle<Boolean> first =
                 ops.executor.submit(ops.loggingOperation("first").withId("first"));
-        OperationHandle<Boolean> second =
-                ops.executor.submit(ops.loggingOperation("second").withId("second").dependsOn("first"));
+        OperationHandle<Boolean> second = ops.executor.submit(
+                ops.loggingOperation("second").withId("second").dependsOn("first"));
         CompletableFuture<Boolean> secondCallback = second.result().exceptionally(skipped -> false);
         CompletableFuture<Boolean> firstCallback = first.result()
                 .exceptionally(cancelled ->

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Simulates nested transactions of the calling thread, for operations that take part in them. */
 final class CallersTransaction implements OperationSurroundings, Transactions {
 
-    private final ThreadLocal<Deque<Deque<Consumer<Boolean>>>> openTransactions = ThreadLocal.withInitial(ArrayDeque::new);
+    private final ThreadLocal<Deque<Deque<Consumer<Boolean>>>> openTransactions =
+            ThreadLocal.withInitial(ArrayDeque::new);
 
     @FunctionalInterface
     interface Body {

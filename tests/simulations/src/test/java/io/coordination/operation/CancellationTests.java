@@ -41,7 +41,8 @@ class CancellationTests {
         ops.occupySlot();
         OperationHandle<?> queued =
                 ops.executor.submit(ops.loggingOperation("queued").withRollback(undo -> ops.log.add("undone")));
-        OperationHandle<?> waiting = ops.executor.submit(ops.loggingOperation("waiting").dependsOn("occupies"));
+        OperationHandle<?> waiting =
+                ops.executor.submit(ops.loggingOperation("waiting").dependsOn("occupies"));
         assertThat(queued.cancel("no longer needed")).isTrue();
         assertThat(waiting.cancel("no longer needed")).isTrue();
         assertNeverStarted(queued);

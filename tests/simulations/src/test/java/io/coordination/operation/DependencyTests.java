@@ -84,7 +84,8 @@ class DependencyTests {
                 .isInstanceOfSatisfying(
                         DependencyFailedException.class,
                         skipped -> assertThat(skipped).hasMessageContaining("TIMED_OUT"));
-        assertThatThrownBy(ops.executor.submit(ops.loggingOperation("submitted later").dependsOn("stubborn"))::await)
+        assertThatThrownBy(ops.executor.submit(
+                        ops.loggingOperation("submitted later").dependsOn("stubborn"))::await)
                 .isInstanceOf(DependencyFailedException.class);
         assertThat(onEnd.state()).isEqualTo(OperationState.WAITING);
         assertThat(stuck.settled()).isNotDone();
@@ -113,7 +114,8 @@ class DependencyTests {
 
     @Test
     void unknownOrCyclicDependencyIsRejectedWithPath() throws Exception {
-        assertRejected(ops.loggingOperation("a").withId("a").dependsOn("nobody"), Reason.UNKNOWN_DEPENDENCY, "a", "nobody");
+        assertRejected(
+                ops.loggingOperation("a").withId("a").dependsOn("nobody"), Reason.UNKNOWN_DEPENDENCY, "a", "nobody");
         assertRejected(ops.loggingOperation("a").withId("a").dependsOn("a"), Reason.CYCLE, "a", "a");
         assertThatThrownBy(() -> Operation.group(
                         "group",
@@ -130,13 +132,15 @@ class DependencyTests {
                         "outer",
                         outer -> outer.execute(Operation.of("middle", middle -> {
                             assertRejected(
-                                    ops.loggingOperation("inner").withId("inner").dependsOn("outer"),
+                                    ops.loggingOperation("inner")
+                                            .withId("inner")
+                                            .dependsOn("outer"),
                                     Reason.CYCLE,
                                     "inner",
                                     "outer",
                                     "inner");
-                            assertThatThrownBy(() ->
-                                            middle.execute(ops.loggingOperation("inner").dependsOn("outer")))
+                            assertThatThrownBy(() -> middle.execute(
+                                            ops.loggingOperation("inner").dependsOn("outer")))
                                     .isInstanceOf(OperationRejectedException.class);
                             return "done";
                         })))

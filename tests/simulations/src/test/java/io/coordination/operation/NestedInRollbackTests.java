@@ -65,11 +65,12 @@ class NestedInRollbackTests {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
                     context.execute(ops.loggingOperation("step")
                             .withOptions(options -> options.withRollbackAttempts(1))
-                            .withRollback(rollbackContext -> ops.executor.execute(Operation.of("cleanup", nestedContext -> {
-                                String result = ops.blockUntilReleased();
-                                wasCancelled.set(nestedContext.isCancelled());
-                                return result;
-                            }))));
+                            .withRollback(rollbackContext ->
+                                    ops.executor.execute(Operation.of("cleanup", nestedContext -> {
+                                        String result = ops.blockUntilReleased();
+                                        wasCancelled.set(nestedContext.isCancelled());
+                                        return result;
+                                    }))));
                     throw new IllegalStateException("first attempt");
                 })
                 .withOptions(options -> options.withRetries(1, Duration.ZERO)));
@@ -84,8 +85,8 @@ class NestedInRollbackTests {
     @Test
     void rollbackBeforeRetryCanRunOperations() throws Exception {
         OperationHandle<Integer> outer = ops.executor.submit(Operation.of("outer", context -> {
-                    context.execute(
-                            ops.loggingOperation("step").withRollback(rollbackContext -> ops.executor.execute(ops.loggingOperation("undo step"))));
+                    context.execute(ops.loggingOperation("step")
+                            .withRollback(rollbackContext -> ops.executor.execute(ops.loggingOperation("undo step"))));
                     if (context.attempt() == 1) {
                         throw new IllegalStateException("first attempt");
                     }
@@ -150,8 +151,9 @@ class NestedInRollbackTests {
     @Test
     void timeoutAppliesToOperationInsideRollback() throws Exception {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(failingOperation("outer")
-                .withRollback(rollbackContext -> ops.executor.execute(Operation.of("nested", context -> ops.blockUntilInterrupted())
-                        .withTimeout(SECOND)))
+                .withRollback(rollbackContext ->
+                        ops.executor.execute(Operation.of("nested", context -> ops.blockUntilInterrupted())
+                                .withTimeout(SECOND)))
                 .withOptions(options -> options.withRollbackAttempts(1)));
         ops.time.advance(SECOND);
         assertThat(awaitReport(outer).rollbacks()).singleElement().satisfies(rollback -> {

@@ -37,7 +37,8 @@ class NestingTests {
 
     @Test
     void nestedIdCanBeReusedInNextAttempt() throws Exception {
-        Operation<Boolean> nested = ops.loggingOperation("nested").withId("nested").withRollback(rollbackContext -> ops.log.add("undone"));
+        Operation<Boolean> nested =
+                ops.loggingOperation("nested").withId("nested").withRollback(rollbackContext -> ops.log.add("undone"));
         OperationHandle<Boolean> outer = ops.executor.submit(Operation.of("outer", context -> {
                     context.execute(nested);
                     if (context.attempt() == 1) {
@@ -57,7 +58,8 @@ class NestingTests {
     void failedNestedOperationIsRolledBackImmediately() throws Exception {
         OperationHandle<String> outer = ops.executor.submit(Operation.of("outer", context -> {
                     assertThatThrownBy(() -> context.execute(failingOperation("nested")
-                                    .withRollback(rollbackContext -> ops.log.add("undone " + rollbackContext.reason()))))
+                                    .withRollback(
+                                            rollbackContext -> ops.log.add("undone " + rollbackContext.reason()))))
                             .hasMessage("nested broke");
                     ops.log.add("outer continues");
                     return "outer";
@@ -101,8 +103,8 @@ class NestingTests {
     @Test
     void outerTimeoutPersistsAfterNestedOperationEnds() throws Exception {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
-                    assertThatThrownBy(() ->
-                                    context.execute(Operation.of("nested", nestedContext -> ops.blockUntilInterrupted())))
+                    assertThatThrownBy(() -> context.execute(
+                                    Operation.of("nested", nestedContext -> ops.blockUntilInterrupted())))
                             .isInstanceOf(OperationCancelledException.class);
                     ops.log.add("interrupted " + Thread.currentThread().isInterrupted());
                     assertThatThrownBy(() -> context.execute(ops.loggingOperation("too late")))
@@ -161,7 +163,9 @@ class NestingTests {
         ops.release();
         assertThatThrownBy(outer::await).hasMessage("late");
         assertThatThrownBy(after::await).isInstanceOf(DependencyFailedException.class);
-        assertThat(ops.executor.submit(ops.loggingOperation("again").withId("nested")).await())
+        assertThat(ops.executor
+                        .submit(ops.loggingOperation("again").withId("nested"))
+                        .await())
                 .isTrue();
     }
 
@@ -171,7 +175,8 @@ class NestingTests {
                 .hasMessage("first broke");
         AtomicReference<OperationHandle<Boolean>> skipped = new AtomicReference<>();
         ops.executor.execute(Operation.of("outer", context -> {
-            skipped.set(context.start(ops.loggingOperation("nested").withId("nested").dependsOn("first")));
+            skipped.set(context.start(
+                    ops.loggingOperation("nested").withId("nested").dependsOn("first")));
             return "outer";
         }));
         assertThatThrownBy(skipped.get()::await).isInstanceOf(DependencyFailedException.class);
@@ -267,7 +272,8 @@ class NestingTests {
 
     @Test
     void pendingNestedRollbacksAreLimitedToTenThousand() throws Exception {
-        Operation<Integer> small = Operation.of("small", context -> 1).withRollback(rollbackContext -> ops.log.add("undone"));
+        Operation<Integer> small =
+                Operation.of("small", context -> 1).withRollback(rollbackContext -> ops.log.add("undone"));
         assertThatThrownBy(() -> ops.executor.execute(Operation.of("outer", context -> {
                             for (int i = 0; i < 10_000; i++) {
                                 context.execute(small);
@@ -292,7 +298,8 @@ class NestingTests {
             bodyThread.complete(Thread.currentThread());
             return context.execute(Operation.of("second", nestedContext -> {
                         // A nested operation may have the same key as its enclosing operation
-                        nestedContext.execute(ops.loggingOperation("within the second").withKey("key"));
+                        nestedContext.execute(
+                                ops.loggingOperation("within the second").withKey("key"));
                         return "second";
                     })
                     .withKey("key"));

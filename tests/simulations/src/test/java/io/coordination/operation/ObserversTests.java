@@ -101,7 +101,8 @@ class ObserversTests {
                 ops.executor.submit(ops.loggingOperation("queued").withPriority(Priority.HIGH));
         OperationHandle<Boolean> cancelled = ops.executor.submit(ops.loggingOperation("cancelled"));
         cancelled.cancel("not wanted");
-        assertThatThrownBy(() -> ops.executor.submit(ops.loggingOperation("refused").dependsOn("unknown")))
+        assertThatThrownBy(() ->
+                        ops.executor.submit(ops.loggingOperation("refused").dependsOn("unknown")))
                 .isInstanceOf(OperationRejectedException.class);
         ops.time.advance(Duration.ofSeconds(10));
         ops.release();
@@ -125,7 +126,8 @@ class ObserversTests {
     void observersAreNotifiedOfAbandonedRollback() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
         OperationHandle<String> failing = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
-                    context.execute(ops.loggingOperation("step").withRollback(rollbackContext -> ops.blockUntilReleased()));
+                    context.execute(
+                            ops.loggingOperation("step").withRollback(rollbackContext -> ops.blockUntilReleased()));
                     throw new IllegalStateException("broken");
                 })
                 .withOptions(options -> options.withCancelGrace(Duration.ofSeconds(5))));
@@ -175,7 +177,8 @@ class ObserversTests {
             ops.close();
             ops = new OperationsUnderTest(new OperationExecutorBuilder().surroundings((id, operation) -> surrounding));
             assertThat(ops.executor.execute(ops.loggingOperation("first"))).isTrue();
-            assertThat(ops.executor.submit(ops.loggingOperation("second")).await()).isTrue();
+            assertThat(ops.executor.submit(ops.loggingOperation("second")).await())
+                    .isTrue();
             assertThat(ops.executor.current()).isEmpty();
         }
         ops.close();
@@ -214,8 +217,8 @@ class ObserversTests {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(task -> {
             throw new RejectedExecutionException("no thread");
         }));
-        OperationHandle<Boolean> handle =
-                ops.executor.submit(ops.loggingOperation("body").withRollback(rollbackContext -> ops.log.add("undone")));
+        OperationHandle<Boolean> handle = ops.executor.submit(
+                ops.loggingOperation("body").withRollback(rollbackContext -> ops.log.add("undone")));
         assertThatThrownBy(handle::await)
                 .isInstanceOf(RejectedExecutionException.class)
                 .hasMessage("no thread");

@@ -155,7 +155,8 @@ class OperationLeaseTests {
                 .withLock(SEAT, OPTIONS)
                 .withRollback(rollbackContext -> ops.executor.execute(Operation.of(
                         "undoes",
-                        context -> ops.log.add("later token " + (tokenOf(context).compareTo(lostToken.get()) > 0))))));
+                        context ->
+                                ops.log.add("later token " + (tokenOf(context).compareTo(lostToken.get()) > 0))))));
         time.advance(Duration.ofSeconds(10));
         assertThatThrownBy(handle::await).isInstanceOf(LeaseLostException.class);
         assertThat(awaitReport(handle).rollbackFailed()).isFalse();
@@ -200,7 +201,8 @@ class OperationLeaseTests {
                     return stage;
                 })
                 .withLock(SEAT, OPTIONS)
-                .withRollback(rollbackContext -> ops.log.add("undo " + rollbackContext.reason() + " " + rollbackContext.result())));
+                .withRollback(rollbackContext ->
+                        ops.log.add("undo " + rollbackContext.reason() + " " + rollbackContext.result())));
         assertThat(locks.locks()).hasSize(1);
         time.advance(Duration.ofSeconds(10));
         assertThatThrownBy(handle::await).isInstanceOf(LeaseLostException.class);

@@ -64,7 +64,9 @@ class OperationsInTransactionTests {
         transaction.commit(() -> {
             ops.executor.execute(ops.loggingOperation("first").withKey("account"));
             others.add(ops.executor.submit(ops.loggingOperation("other").withKey("account")));
-            ops.executor.submit(ops.loggingOperation("different key").withKey("else")).await();
+            ops.executor
+                    .submit(ops.loggingOperation("different key").withKey("else"))
+                    .await();
             ops.log.add("rest");
         });
         others.get(0).await();
@@ -75,7 +77,8 @@ class OperationsInTransactionTests {
     @Test
     void transactionCanReuseItsOwnKeysAndIds() throws Exception {
         transaction.commit(() -> {
-            Operation<Boolean> first = ops.loggingOperation("first").withKey("a").withId("1");
+            Operation<Boolean> first =
+                    ops.loggingOperation("first").withKey("a").withId("1");
             ops.executor.execute(first);
             ops.executor.execute(first);
             ops.executor.execute(ops.loggingOperation("second").withKey("a").dependsOn("1"));
@@ -87,8 +90,8 @@ class OperationsInTransactionTests {
                                     .withId("2")))
                     .withKey("b"));
             ops.executor.execute(ops.loggingOperation("last").withKey("b").dependsOn("2"));
-            transaction.commit(() ->
-                    ops.executor.execute(ops.loggingOperation("in a new transaction").withKey("a")));
+            transaction.commit(() -> ops.executor.execute(
+                    ops.loggingOperation("in a new transaction").withKey("a")));
         });
         assertThat(ops.log).containsExactly("first", "first", "second", "nested", "last", "in a new transaction");
         assertThat(ops.executor.operations()).isEmpty();
@@ -221,7 +224,8 @@ class OperationsInTransactionTests {
                             .withKey("other"))
                     .await();
         });
-        OperationHandle<Boolean> next = ops.executor.submit(ops.loggingOperation("next").withKey("account"));
+        OperationHandle<Boolean> next =
+                ops.executor.submit(ops.loggingOperation("next").withKey("account"));
         assertThat(next.state()).isEqualTo(OperationState.QUEUED);
         work.complete("done");
         assertThat(handles.get(0).await()).isEqualTo("done");
@@ -247,7 +251,8 @@ class OperationsInTransactionTests {
     @Test
     void lockIsHeldUntilTransactionEnds() throws Exception {
         transaction.commit(() -> {
-            ops.executor.execute(ops.loggingOperation("locked").withLock(Resource.named("seat"), LockOptions.defaults()));
+            ops.executor.execute(
+                    ops.loggingOperation("locked").withLock(Resource.named("seat"), LockOptions.defaults()));
             assertThat(locks.locks()).hasSize(1);
         });
         assertThat(locks.locks()).isEmpty();

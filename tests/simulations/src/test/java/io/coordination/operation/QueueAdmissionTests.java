@@ -74,7 +74,8 @@ class QueueAdmissionTests {
 
     @Test
     void criticalOperationWithFreeSlotBypassesQueue() throws Exception {
-        createBusyExecutor(new OperationExecutorBuilder().concurrency(2).queueCapacity(1).reservedForCritical(0));
+        createBusyExecutor(
+                new OperationExecutorBuilder().concurrency(2).queueCapacity(1).reservedForCritical(0));
         OperationHandle<?> queued = executor.submit(loggingOperation("queued"));
         assertThat(executor.submit(loggingOperation("critical").withPriority(Priority.CRITICAL))
                         .await())
@@ -271,7 +272,8 @@ class QueueAdmissionTests {
     @Test
     void dependenciesAreLimitedToTenThousand() throws Exception {
         int count = Operation.MOST_DEPENDENCIES;
-        createBusyExecutor(new OperationExecutorBuilder().queueCapacity(2 * count).remember(3 * count, Duration.ofMinutes(10)));
+        createBusyExecutor(
+                new OperationExecutorBuilder().queueCapacity(2 * count).remember(3 * count, Duration.ofMinutes(10)));
         List<Operation<?>> first = new ArrayList<>();
         IntStream.range(0, count)
                 .forEach(i -> first.add(Operation.of("first", context -> 1).withId("f" + i)));

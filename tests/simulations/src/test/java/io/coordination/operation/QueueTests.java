@@ -66,7 +66,8 @@ class QueueTests {
         ops.executor.submit(Operation.of("holds the key", context -> ops.blockUntilReleased())
                 .withKey("k")
                 .withTimeout(null));
-        OperationHandle<?> queued = ops.executor.submit(ops.loggingOperation("queued").withKey("k"));
+        OperationHandle<?> queued =
+                ops.executor.submit(ops.loggingOperation("queued").withKey("k"));
         CompletableFuture<Object> outcome = new CompletableFuture<>();
         submitAndAwaitBlocking(
                 Operation.of(
@@ -116,7 +117,9 @@ class QueueTests {
         }
         assertThat(ops.executor.counts().remembered()).isEqualTo(2);
         assertRejected(ops.loggingOperation("on a").dependsOn("a"), Reason.UNKNOWN_DEPENDENCY);
-        assertThat(ops.executor.submit(ops.loggingOperation("on b").dependsOn("b", "c")).await())
+        assertThat(ops.executor
+                        .submit(ops.loggingOperation("on b").dependsOn("b", "c"))
+                        .await())
                 .isTrue();
     }
 
@@ -141,7 +144,8 @@ class QueueTests {
     void oneSlotIsReservedForCriticalOperations() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(2));
         ops.occupySlot();
-        OperationHandle<Boolean> high = ops.executor.submit(ops.loggingOperation("high").withPriority(Priority.HIGH));
+        OperationHandle<Boolean> high =
+                ops.executor.submit(ops.loggingOperation("high").withPriority(Priority.HIGH));
         assertThat(ops.executor
                         .submit(ops.loggingOperation("critical").withPriority(Priority.CRITICAL))
                         .await())
@@ -169,8 +173,8 @@ class QueueTests {
         ops.occupySlot();
         ops.executor.submit(ops.loggingOperation("first").withId("first").withPriority(Priority.LOW));
         ops.executor.submit(ops.loggingOperation("medium"));
-        OperationHandle<?> critical =
-                ops.executor.submit(ops.loggingOperation("critical").dependsOn("first").withPriority(Priority.CRITICAL));
+        OperationHandle<?> critical = ops.executor.submit(
+                ops.loggingOperation("critical").dependsOn("first").withPriority(Priority.CRITICAL));
         OperationHandle<?> low = ops.executor.submit(ops.loggingOperation("low").withPriority(Priority.LOW));
         assertThat(ops.executor.operations())
                 .extracting(OperationStatus::name)
@@ -188,7 +192,8 @@ class QueueTests {
                 .reservedForCritical(0)
                 .whenFull(WhenFull.EVICT_LOWEST));
         ops.occupySlot();
-        OperationHandle<?> high = ops.executor.submit(ops.loggingOperation("high").withPriority(Priority.HIGH));
+        OperationHandle<?> high =
+                ops.executor.submit(ops.loggingOperation("high").withPriority(Priority.HIGH));
         OperationHandle<?> critical =
                 ops.executor.submit(ops.loggingOperation("critical").withPriority(Priority.CRITICAL));
         assertThat(awaitReport(high).outcome()).isEqualTo(OperationOutcome.EVICTED);

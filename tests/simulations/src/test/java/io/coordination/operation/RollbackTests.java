@@ -187,7 +187,8 @@ class RollbackTests {
     @Test
     void groupIsUndoneInReverseOrder() {
         assertThatThrownBy(() -> ops.executor.execute(Operation.group(
-                        "group", List.of(operationWithRollback("a"), operationWithRollback("b"), Operation.of("c", context -> {
+                        "group",
+                        List.of(operationWithRollback("a"), operationWithRollback("b"), Operation.of("c", context -> {
                             throw new IllegalStateException("broken");
                         })))))
                 .hasMessage("broken");
@@ -197,15 +198,16 @@ class RollbackTests {
     @Test
     void rollbackRetryUsesBackoffAfterATimeout() throws Exception {
         List<Long> attempts = Collections.synchronizedList(new ArrayList<>());
-        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("slow", context -> ops.blockUntilInterrupted())
-                .withTimeout(SECOND)
-                .withOptions(options -> options.withRetries(0, Duration.ofHours(1))
-                        .withRollbackTimeout(Duration.ofDays(300))
-                        .withRollbackAttempts(2))
-                .withRollback(rollbackContext -> {
-                    attempts.add(ops.time.now().nanos());
-                    throw new IllegalStateException("attempt " + rollbackContext.attempt());
-                }));
+        OperationHandle<String> handle =
+                ops.submitAndAwaitEntry(Operation.of("slow", context -> ops.blockUntilInterrupted())
+                        .withTimeout(SECOND)
+                        .withOptions(options -> options.withRetries(0, Duration.ofHours(1))
+                                .withRollbackTimeout(Duration.ofDays(300))
+                                .withRollbackAttempts(2))
+                        .withRollback(rollbackContext -> {
+                            attempts.add(ops.time.now().nanos());
+                            throw new IllegalStateException("attempt " + rollbackContext.attempt());
+                        }));
         ops.time.advance(SECOND);
         while (!handle.settled().isDone()) {
             ops.time.advance(Duration.ofMinutes(1));

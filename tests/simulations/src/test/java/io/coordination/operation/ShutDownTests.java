@@ -153,7 +153,8 @@ class ShutDownTests {
         ops = new OperationsUnderTest(
                 new OperationExecutorBuilder().defaultOptions(BRIEF_GRACE).workers(workers));
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
-                    context.execute(ops.loggingOperation("first").withRollback(rollbackContext -> ops.log.add("undo first")));
+                    context.execute(
+                            ops.loggingOperation("first").withRollback(rollbackContext -> ops.log.add("undo first")));
                     return context.execute(Operation.of("nested", nested -> ops.blockUntilReleased())
                             .withId("nested")
                             .withRollback(rollbackContext -> ops.log.add("undo nested")));

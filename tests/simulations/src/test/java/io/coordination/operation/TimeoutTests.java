@@ -113,8 +113,9 @@ class TimeoutTests {
         CompletableFuture<Throwable> thrown = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
-                ops.executor.execute(
-                        ops.loggingOperation("body").withId("body").withOptions(options -> options.withQueueTimeout(SECOND)));
+                ops.executor.execute(ops.loggingOperation("body")
+                        .withId("body")
+                        .withOptions(options -> options.withQueueTimeout(SECOND)));
             } catch (OperationTimeoutException | InterruptedException failure) {
                 thrown.complete(failure);
             }
@@ -137,8 +138,9 @@ class TimeoutTests {
     @Test
     void queueTimeoutIncludesTheWaitForDependencies() throws Exception {
         ops.occupySlot();
-        OperationHandle<Boolean> waiting = ops.executor.submit(
-                ops.loggingOperation("waiting").dependsOn("occupies").withOptions(options -> options.withQueueTimeout(SECOND)));
+        OperationHandle<Boolean> waiting = ops.executor.submit(ops.loggingOperation("waiting")
+                .dependsOn("occupies")
+                .withOptions(options -> options.withQueueTimeout(SECOND)));
         OperationHandle<Boolean> dependent =
                 ops.executor.submit(ops.loggingOperation("after").dependsOn(waiting.id()));
         ops.time.advance(SECOND);

@@ -15,7 +15,10 @@ final class TurnMutations {
                         "the concurrency limit is exceeded by one",
                         "more operations are running than there are slots.*|the slot for critical.*",
                         Mutant.of(TurnScheduler.class, "occupiedSlots < rules.concurrency()", "$0 + 1")
-                                .and(TurnScheduler.class, "occupiedNonCriticalSlots < rules.nonCriticalSlots()", "$0 + 1")),
+                                .and(
+                                        TurnScheduler.class,
+                                        "occupiedNonCriticalSlots < rules.nonCriticalSlots()",
+                                        "$0 + 1")),
                 new Mutation(
                         "any operation can take the slot reserved for critical operations",
                         "the slot for critical.*",
@@ -156,7 +159,10 @@ final class TurnMutations {
                 new Mutation(
                         "a failed operation is not undone",
                         ".*was not undone",
-                        Mutant.of(OperationRun.class, "void addCompensation(Compensation compensation) {", "$0 if (true) return;")),
+                        Mutant.of(
+                                OperationRun.class,
+                                "void addCompensation(Compensation compensation) {",
+                                "$0 if (true) return;")),
                 new Mutation(
                         "the rollback runs in the caller's transaction",
                         "a rollback runs in the transaction.*",

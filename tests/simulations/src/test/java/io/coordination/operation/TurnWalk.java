@@ -365,12 +365,12 @@ final class TurnWalk implements LifecycleEffects {
         count("stopped rollbacks");
         invalidateNested(operation);
         if (operation.respondsToStop) {
-            schedule(NANOS_PER_MILLI, operation, () -> undone(operation, false));
+            schedule(NANOS_PER_MILLI, operation, () -> finishRollback(operation, false));
         }
     }
 
     @Override
-    public void abandoned(Turn turn, Moment moment) {
+    public void onAbandoned(Turn turn, Moment moment) {
         WalkOperation operation = (WalkOperation) turn;
         count("abandoned");
         operation.slotReleased |= turn.hasSlot && turn.options.onAbandoned() != OnAbandoned.HOLD;
@@ -465,7 +465,9 @@ final class TurnWalk implements LifecycleEffects {
             boolean hasNoRollback = undo.target().operation.rollback() == null;
             if (roll > 0 || isHealed || hasNoRollback) {
                 schedule(
-                        random.nextInt(6) * NANOS_PER_MILLI, operation, () -> undone(operation, roll > 3 || hasNoRollback));
+                        random.nextInt(6) * NANOS_PER_MILLI,
+                        operation,
+                        () -> finishRollback(operation, roll > 3 || hasNoRollback));
             } else {
                 count("hanging rollbacks");
             }
@@ -517,7 +519,7 @@ final class TurnWalk implements LifecycleEffects {
         return Objects.requireNonNull(operation.run);
     }
 
-    private void undone(WalkOperation operation, boolean succeeds) {
+    private void finishRollback(WalkOperation operation, boolean succeeds) {
         if (!operation.isRollingBack) {
             return;
         }
@@ -585,7 +587,7 @@ final class TurnWalk implements LifecycleEffects {
             exitBody(operation, true);
         }
         if (operation.isRollingBack) {
-            undone(operation, true);
+            finishRollback(operation, true);
         }
     }
 

@@ -27,7 +27,8 @@ class TurnWalkTests {
                 new TurnWalk(seed, counts, false).run();
             } catch (RuntimeException violation) {
                 fail(
-                        "seed " + seed + ": " + violation + "\nReproduce with -Dwalk.seed=" + seed + "\n" + runAndTrace(seed),
+                        "seed " + seed + ": " + violation + "\nReproduce with -Dwalk.seed=" + seed + "\n"
+                                + runAndTrace(seed),
                         violation);
             }
             if (fixedSeed != null) {

@@ -146,7 +146,8 @@ final class WalkInvariants {
             if (turn.state == Turn.State.QUEUED
                     && (turn.key == null || walk.scheduler.registry.queue.holder(turn.key) == null)
                     && countOccupiedSlots(false) < walk.rules.concurrency()
-                    && (turn.priority == Priority.CRITICAL || countOccupiedSlots(true) < walk.rules.nonCriticalSlots())) {
+                    && (turn.priority == Priority.CRITICAL
+                            || countOccupiedSlots(true) < walk.rules.nonCriticalSlots())) {
                 require(false, "a slot is free and %s is ready, but has not started", turn);
             }
         }

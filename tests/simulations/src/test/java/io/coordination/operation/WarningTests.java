@@ -137,10 +137,12 @@ class WarningTests {
     void waitThatCannotLendSlotIsReported() throws Exception {
         CompletableFuture<Thread> body = new CompletableFuture<>();
         OperationHandle<Void> outer = fixture.executor.submit(Operation.of("outer", context -> {
-                    CompletableFuture<Boolean> first =
-                            fixture.executor.submit(fixture.loggingOperation("one")).result();
-                    CompletableFuture<Boolean> second =
-                            fixture.executor.submit(fixture.loggingOperation("other")).result();
+                    CompletableFuture<Boolean> first = fixture.executor
+                            .submit(fixture.loggingOperation("one"))
+                            .result();
+                    CompletableFuture<Boolean> second = fixture.executor
+                            .submit(fixture.loggingOperation("other"))
+                            .result();
                     body.complete(Thread.currentThread());
                     return CompletableFuture.allOf(first, second).get();
                 })

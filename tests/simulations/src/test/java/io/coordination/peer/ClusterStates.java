@@ -58,7 +58,8 @@ final class ClusterStates {
         // Voters that behave identically share their state sets, under the name of one of them
         voters[0] = new VoterSets(first, !recoversByReading);
         voters[1] = recoversByReading
-                ? new VoterSets(new LocalStates(ExplorationBounds.VOTERS.get(1), bounds.withCrashes(0), envelopes), false)
+                ? new VoterSets(
+                        new LocalStates(ExplorationBounds.VOTERS.get(1), bounds.withCrashes(0), envelopes), false)
                 : voters[0];
         voters[2] = voters[1];
         for (int i = 0; i < VOTER_COUNT; i++) {

@@ -111,7 +111,8 @@ final class ExhaustiveExplorer {
         }
         long token = state.token;
         if (node.isHeld(step.next(), state.tick) && node.tenure(step.next()) != node.tenure(before)) {
-            long tokenBase = node.tokenBase(step.next()) - ExplorationBounds.at(0).micros();
+            long tokenBase =
+                    node.tokenBase(step.next()) - ExplorationBounds.at(0).micros();
             if (tokenBase <= token) {
                 violation = "the token does not rise";
             }

@@ -6,7 +6,8 @@ import java.util.List;
 final class ExplorationSettings {
 
     static final ExplorationBounds RECOVERY_BY_WAITING = new ExplorationBounds(1, 2, 1, 2, 1, Recovery.Mode.WAIT);
-    static final ExplorationBounds RECOVERY_BY_READING = new ExplorationBounds(1, 1, 1, 2, 1, Recovery.Mode.READ_OR_WAIT);
+    static final ExplorationBounds RECOVERY_BY_READING =
+            new ExplorationBounds(1, 1, 1, 2, 1, Recovery.Mode.READ_OR_WAIT);
 
     /** No voter restarts and no time passes, but each requester may request the lease twice. */
     static final ExplorationBounds REPEATED_REQUESTS = new ExplorationBounds(2, 3, 0, 2, 0, Recovery.Mode.WAIT);
@@ -24,7 +25,10 @@ final class ExplorationSettings {
 
     static List<ExplorationBounds> largeBounds() {
         return List.of(
-                RECOVERY_BY_WAITING.withTicks(3), RECOVERY_BY_WAITING.withRequests(2).withSends(3), RECOVERY_BY_READING.withTicks(3), RECOVERY_BY_READING.withSends(2));
+                RECOVERY_BY_WAITING.withTicks(3),
+                RECOVERY_BY_WAITING.withRequests(2).withSends(3),
+                RECOVERY_BY_READING.withTicks(3),
+                RECOVERY_BY_READING.withSends(2));
     }
 
     /** Returns the weakened rules that are detected in a build. */

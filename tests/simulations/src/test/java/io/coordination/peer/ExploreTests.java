@@ -37,7 +37,8 @@ class ExploreTests {
     @Test
     @Tag("system")
     void noViolationAfterLeasesExpireAndVotersRejoin() {
-        ExplorationResult result = explore(ExplorationSettings.RECOVERY_BY_WAITING.withSends(1).withTicks(2), Reduction.ALL);
+        ExplorationResult result =
+                explore(ExplorationSettings.RECOVERY_BY_WAITING.withSends(1).withTicks(2), Reduction.ALL);
         assertThat(result.ended()).isGreaterThan(20);
         assertThat(result.handOvers()).isGreaterThan(50);
         assertThat(result.rejoined()).isGreaterThan(10);
@@ -72,7 +73,8 @@ class ExploreTests {
     @Test
     @Tag("system")
     void reductionsMissNoObservableState() {
-        for (ExplorationBounds bounds : List.of(SHORT_LEASE, SHORT_LEASE.withTicks(0).withRecoveryMode(Recovery.Mode.READ_OR_WAIT))) {
+        for (ExplorationBounds bounds :
+                List.of(SHORT_LEASE, SHORT_LEASE.withTicks(0).withRecoveryMode(Recovery.Mode.READ_OR_WAIT))) {
             ExplorationResult full = explore(bounds, Reduction.NONE);
             for (Reduction reduction : List.of(Reduction.SILENT, Reduction.ALL)) {
                 ExplorationResult reduced = explore(bounds, reduction);

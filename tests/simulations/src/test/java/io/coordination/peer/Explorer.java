@@ -251,7 +251,8 @@ final class Explorer {
                 states += ensemble.combinationCount(row);
                 rowsWithHolder += isHolding(row, 0) || isHolding(row, 1) ? 1 : 0;
                 rowsWithExpiredLease += hasEnded(row, 0) || hasEnded(row, 1) ? 1 : 0;
-                observedStates.add(List.of((long) tick, tokenBase(row, 0), tokenBase(row, 1), (long) row[ClusterStates.TOKEN]));
+                observedStates.add(
+                        List.of((long) tick, tokenBase(row, 0), tokenBase(row, 1), (long) row[ClusterStates.TOKEN]));
             }
         }
     }
@@ -296,8 +297,9 @@ final class Explorer {
     }
 
     private String describe(int nodeIndex, int event, int naming) {
-        String name =
-                nodeIndex == ClusterStates.RESTARTED ? ExplorationBounds.VOTERS.get(0) : ExplorationBounds.REQUESTERS.get(nodeIndex);
+        String name = nodeIndex == ClusterStates.RESTARTED
+                ? ExplorationBounds.VOTERS.get(0)
+                : ExplorationBounds.REQUESTERS.get(nodeIndex);
         if (event < 0) {
             return name + " " + LocalStates.EVENT_DESCRIPTIONS.get(-1 - event);
         }

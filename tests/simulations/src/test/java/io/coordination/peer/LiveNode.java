@@ -53,11 +53,20 @@ final class LiveNode {
             // faults.
             if (!(message instanceof PeerMessage.OfVoter response && response.confirmsFree())) {
                 sentEnvelopes.add(new Envelope(
-                        self, to, incarnation, envelopes.fingerprint(), EnvelopeTable.withoutIrrelevantFields(message)));
+                        self,
+                        to,
+                        incarnation,
+                        envelopes.fingerprint(),
+                        EnvelopeTable.withoutIrrelevantFields(message)));
             }
         });
         return new PeerNode(
-                membership, clock, recoveryMode, Ceiling.unbounded(), resource -> isWoken = true, ExplorationBounds.at(tick));
+                membership,
+                clock,
+                recoveryMode,
+                Ceiling.unbounded(),
+                resource -> isWoken = true,
+                ExplorationBounds.at(tick));
     }
 
     private ProcessId process() {
@@ -161,8 +170,11 @@ final class LiveNode {
 
     /** Returns the messages that the node has sent since the last call. */
     int[] takeSent() {
-        int[] numbers =
-                sentEnvelopes.stream().mapToInt(envelopes::number).sorted().distinct().toArray();
+        int[] numbers = sentEnvelopes.stream()
+                .mapToInt(envelopes::number)
+                .sorted()
+                .distinct()
+                .toArray();
         sentEnvelopes.clear();
         return numbers;
     }

@@ -99,7 +99,8 @@ final class MoveGenerator {
         if (step == null || step.isNoOp(localState)) {
             return;
         }
-        boolean isSilent = !storesSilentEvents && isSilent(localState, step) && isCommutativeWithTick(localState, step, event);
+        boolean isSilent =
+                !storesSilentEvents && isSilent(localState, step) && isCommutativeWithTick(localState, step, event);
         for (Event other : events) {
             if (from != ClusterStates.NONE
                     && other.from == from

@@ -9,7 +9,8 @@ final class Mutations {
 
     private static final String TWO_HOLDERS = "two holders.*";
     private static final String TOKEN_NOT_INCREASING = "the token does not rise.*";
-    private static final String ANY_SAFETY_VIOLATION = TWO_HOLDERS + "|" + TOKEN_NOT_INCREASING + "|.*does not exclude others.*";
+    private static final String ANY_SAFETY_VIOLATION =
+            TWO_HOLDERS + "|" + TOKEN_NOT_INCREASING + "|.*does not exclude others.*";
     private static final String LIVENESS_VIOLATION = "an instance was not served.*";
     private static final PeerWalkSetting WAITING = PeerWalkSetting.WAITING;
     private static final PeerWalkSetting READING = PeerWalkSetting.READING;
@@ -74,7 +75,10 @@ final class Mutations {
                         "V7 nothing is pushed",
                         LIVENESS_VIOLATION,
                         WAITING,
-                        Mutant.of(VoterRecord.class, "void grantToNextWaiter(Moment now) {", "$0 if (queue.size() != 1) return;")),
+                        Mutant.of(
+                                VoterRecord.class,
+                                "void grantToNextWaiter(Moment now) {",
+                                "$0 if (queue.size() != 1) return;")),
                 common(
                         "V8 queued requesters are not notified",
                         LIVENESS_VIOLATION,
@@ -188,8 +192,13 @@ final class Mutations {
                         "R7 a base is reused",
                         LIVENESS_VIOLATION,
                         WAITING,
-                        Mutant.of(Claim.class, "long nextTokenBase(Moment now) {", "$0 if (true) return 1_000_000_001;")),
-                common("R8 a request is never retried", LIVENESS_VIOLATION, WAITING, Mutant.of(Claim.class, "retry(now);", "")),
+                        Mutant.of(
+                                Claim.class, "long nextTokenBase(Moment now) {", "$0 if (true) return 1_000_000_001;")),
+                common(
+                        "R8 a request is never retried",
+                        LIVENESS_VIOLATION,
+                        WAITING,
+                        Mutant.of(Claim.class, "retry(now);", "")),
                 common(
                         "I1 a restarted process reuses its incarnation",
                         ANY_SAFETY_VIOLATION,
@@ -200,7 +209,11 @@ final class Mutations {
                         ANY_SAFETY_VIOLATION,
                         CHANGING_VOTERS,
                         Mutant.of(PeerNode.class, "envelope.fingerprint() != fingerprint", "false")),
-                rare("C1 two voters change at once", ANY_SAFETY_VIOLATION, CHANGING_VOTERS.with(Feature.DOUBLE_VOTER_CHANGES), Mutant.NONE),
+                rare(
+                        "C1 two voters change at once",
+                        ANY_SAFETY_VIOLATION,
+                        CHANGING_VOTERS.with(Feature.DOUBLE_VOTER_CHANGES),
+                        Mutant.NONE),
                 rare(
                         "C2 a changed list is read from",
                         ANY_SAFETY_VIOLATION,
@@ -240,7 +253,11 @@ final class Mutations {
                                 PeerTimes.class,
                                 "Math.max(exclusion(longestGrant), clockDifference)",
                                 "exclusion(longestGrant)")),
-                rare("S3 one answer less", ANY_SAFETY_VIOLATION, READING, Mutant.of(Recovery.class, "blockingMinoritySize()", "$0 - 1")),
+                rare(
+                        "S3 one answer less",
+                        ANY_SAFETY_VIOLATION,
+                        READING,
+                        Mutant.of(Recovery.class, "blockingMinoritySize()", "$0 - 1")),
                 rare(
                         "S4 leases are not adopted",
                         ANY_SAFETY_VIOLATION,
@@ -255,7 +272,10 @@ final class Mutations {
                         "S4 incarnations are not adopted",
                         ANY_SAFETY_VIOLATION,
                         READING.withVoters(5),
-                        Mutant.of(Recovery.class, "context.knownIncarnations().record(response.standing.incarnations());", "")),
+                        Mutant.of(
+                                Recovery.class,
+                                "context.knownIncarnations().record(response.standing.incarnations());",
+                                "")),
                 rare(
                         "S4 floors are not adopted",
                         TOKEN_NOT_INCREASING,
@@ -284,7 +304,10 @@ final class Mutations {
                         "S2 the incarnation of the reader is not noted",
                         ANY_SAFETY_VIOLATION,
                         READING,
-                        Mutant.of(Voter.class, "context.knownIncarnations().record(from.nodeId(), from.incarnation());", "")),
+                        Mutant.of(
+                                Voter.class,
+                                "context.knownIncarnations().record(from.nodeId(), from.incarnation());",
+                                "")),
                 rare(
                         "S2 recovering voters answer like others",
                         ANY_SAFETY_VIOLATION,

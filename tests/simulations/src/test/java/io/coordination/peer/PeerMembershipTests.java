@@ -116,7 +116,8 @@ class PeerMembershipTests {
         time.suspend(Duration.ofMillis(1_500));
         Ticket otherTicket = new Ticket(2_000_000, new ProcessId("p", 1));
         member.acquire(
-                new LeaseRequest(SEAT, otherTicket, MAX_GRANT, new Holder(otherTicket.owner(), "test"), time.now()), acquireResponses::add);
+                new LeaseRequest(SEAT, otherTicket, MAX_GRANT, new Holder(otherTicket.owner(), "test"), time.now()),
+                acquireResponses::add);
         assertThat(acquireResponses.get(1)).isInstanceOf(AcquireAnswer.Busy.class);
         assertThat(member.claims()).isEqualTo(1);
         List<RenewAnswer> renewResponses = new ArrayList<>();
@@ -151,7 +152,9 @@ class PeerMembershipTests {
                 .hasMessageContaining("previous-members");
         assertThat(builder("a", newGroup, 1).previousVoters(List.of("a", "b")).recoveryMode())
                 .isEqualTo(Recovery.Mode.WAIT);
-        assertThat(builder("a", newGroup, 1).previousVoters(List.of("d", "b", "a")).recoveryMode())
+        assertThat(builder("a", newGroup, 1)
+                        .previousVoters(List.of("d", "b", "a"))
+                        .recoveryMode())
                 .isEqualTo(Recovery.Mode.READ_OR_WAIT);
     }
 

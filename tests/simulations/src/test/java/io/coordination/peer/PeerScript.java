@@ -191,7 +191,8 @@ final class PeerScript {
                 return messages.remove(i);
             }
         }
-        throw new AssertionError("no " + messageType.getSimpleName() + " from " + from + " to " + to + " among " + messages);
+        throw new AssertionError(
+                "no " + messageType.getSimpleName() + " from " + from + " to " + to + " among " + messages);
     }
 
     private Member member(String node) {

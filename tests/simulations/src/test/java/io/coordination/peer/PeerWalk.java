@@ -57,7 +57,7 @@ final class PeerWalk {
 
     private long tick = 1_000_000;
     private long lastToken;
-    private boolean healed;
+    private boolean faultsStopped;
 
     PeerWalk(long seed, PeerWalkSetting setting, Map<String, Integer> counts, boolean traced) {
         this.random = new SplittableRandom(seed);
@@ -105,7 +105,7 @@ final class PeerWalk {
      * then be served, and no state may remain.
      */
     void runWithoutFaults() {
-        healed = true;
+        faultsStopped = true;
         log("healed");
         members.stream()
                 .filter(member -> member.node == null || !member.isRolledOut())
@@ -241,7 +241,7 @@ final class PeerWalk {
             if (random.nextInt(5) > 0) {
                 member.tick();
             }
-            if (healed || random.nextInt(3) == 0) {
+            if (faultsStopped || random.nextInt(3) == 0) {
                 member.flushDisk();
             }
         }
@@ -301,10 +301,10 @@ final class PeerWalk {
 
     private void send(ProcessId from, String to, long run, long fingerprint, PeerMessage message) {
         // Confirmations would use up the steps of a walk. PeerSimulation delivers them under faults.
-        if (!healed && message instanceof PeerMessage.OfVoter answer && answer.confirmsFree()) {
+        if (!faultsStopped && message instanceof PeerMessage.OfVoter answer && answer.confirmsFree()) {
             return;
         }
-        if (!healed && messages.size() >= MAX_MESSAGES) {
+        if (!faultsStopped && messages.size() >= MAX_MESSAGES) {
             messages.remove(random.nextInt(messages.size()));
         }
         messages.add(new Envelope(from, to, run, fingerprint, message));
@@ -358,7 +358,9 @@ final class PeerWalk {
         }
 
         Moment now() {
-            return new Moment(clockOffsetNanos + (tick - startedAt - ticksSetBack) * NANOS_PER_TICK, tick * MICROS_PER_TICK + skewMicros);
+            return new Moment(
+                    clockOffsetNanos + (tick - startedAt - ticksSetBack) * NANOS_PER_TICK,
+                    tick * MICROS_PER_TICK + skewMicros);
         }
 
         Moment correctedNow() {
@@ -371,7 +373,7 @@ final class PeerWalk {
         }
 
         void start() {
-            start(healed || random.nextInt(2) == 0);
+            start(faultsStopped || random.nextInt(2) == 0);
         }
 
         /**
@@ -436,7 +438,8 @@ final class PeerWalk {
         void restoreSnapshot() {
             long wallMicros = now().micros();
             int kept = 0;
-            while (kept < inputs.size() && wallMicros - inputs.get(kept).at.micros() > (setting.clockTicks() + 1) * MICROS_PER_TICK) {
+            while (kept < inputs.size()
+                    && wallMicros - inputs.get(kept).at.micros() > (setting.clockTicks() + 1) * MICROS_PER_TICK) {
                 kept++;
             }
             if (kept == 0 || !group.isVoter(name)) {
@@ -550,7 +553,8 @@ final class PeerWalk {
                     + (claim == null
                             ? ""
                             : ", has a claim that is due at "
-                                    + (claim.nextDeadline() - correctedNow().nanos()) + (claim.isHeld() ? " held" : " wanted"))
+                                    + (claim.nextDeadline() - correctedNow().nanos())
+                                    + (claim.isHeld() ? " held" : " wanted"))
                     + (voter == null ? "" : voter.isVoting() ? ", has " + voter.size() + " records" : ", is recovering")
                     + ", is due at " + (node.nextDeadline() - now().nanos());
         }
@@ -560,7 +564,7 @@ final class PeerWalk {
         }
 
         void tick() {
-            if (node != null && (node.nextDeadline() <= now().nanos() || !healed)) {
+            if (node != null && (node.nextDeadline() <= now().nanos() || !faultsStopped)) {
                 step(PeerNode::tick);
             }
         }

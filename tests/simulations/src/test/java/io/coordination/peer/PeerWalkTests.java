@@ -25,7 +25,9 @@ class PeerWalkTests {
     void noInterleavingBreaksTheRules(String name, PeerWalkSetting setting) {
         Map<String, Integer> counts = new TreeMap<>();
         Violation violation = WalkSearch.search(0, SEEDS, setting, WalkSearch.FAULT_FREE_PHASE_INTERVAL, counts);
-        assertThat(violation).as(() -> violation == null ? "" : violation.describe(setting)).isNull();
+        assertThat(violation)
+                .as(() -> violation == null ? "" : violation.describe(setting))
+                .isNull();
         // A search in which nothing is granted cannot find a violation.
         assertThat(counts.get("grants")).isGreaterThan((int) SEEDS);
         assertThat(counts.get("crashes")).isGreaterThan((int) SEEDS);

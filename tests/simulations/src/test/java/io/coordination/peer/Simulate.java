@@ -53,7 +53,8 @@ public final class Simulate {
         for (Map.Entry<String, PeerWalkSetting> setting : settings().entrySet()) {
             Map<String, Integer> counts = new TreeMap<>();
             long startedAt = System.nanoTime();
-            Violation firstViolation = search(firstSeed, seedsPerSetting, setting.getValue(), WalkSearch.FAULT_FREE_PHASE_INTERVAL, counts);
+            Violation firstViolation = search(
+                    firstSeed, seedsPerSetting, setting.getValue(), WalkSearch.FAULT_FREE_PHASE_INTERVAL, counts);
             double seconds = (System.nanoTime() - startedAt) / 1e9;
             System.out.printf(
                     "%-24s %,d walks in %,.0f s (%,.0f a second): %s%n",
@@ -82,7 +83,8 @@ public final class Simulate {
             simulation.counts().forEach((label, count) -> counts.merge(label, count, Integer::sum));
         }
         double seconds = (System.nanoTime() - startedAt) / 1e9;
-        System.out.printf("%,d runs in %,.0f s (%,.1f a second): %s%n", seedCount, seconds, seedCount / seconds, counts);
+        System.out.printf(
+                "%,d runs in %,.0f s (%,.1f a second): %s%n", seedCount, seconds, seedCount / seconds, counts);
     }
 
     /** Prints the median number of walks until the first violation, over several disjoint ranges of seeds. */
@@ -94,9 +96,12 @@ public final class Simulate {
             for (int i = 0; i < walksNeeded.length; i++) {
                 long start = i * seedCount;
                 Violation firstViolation = mutation.mutant()
-                        .run(() -> search(start, seedCount, mutation.setting(), mutation.healInterval(), new TreeMap<>()));
+                        .run(() ->
+                                search(start, seedCount, mutation.setting(), mutation.healInterval(), new TreeMap<>()));
                 walksNeeded[i] = firstViolation == null ? Long.MAX_VALUE : firstViolation.seed() - start;
-                label = firstViolation == null ? label : firstViolation.message().replaceAll("[:,].*", "");
+                label = firstViolation == null
+                        ? label
+                        : firstViolation.message().replaceAll("[:,].*", "");
                 if (firstViolation == null && i == 0) {
                     break;
                 }
@@ -114,7 +119,9 @@ public final class Simulate {
             long firstSeed, long seedCount, PeerWalkSetting setting, int healsOneIn, Map<String, Integer> counts)
             throws InterruptedException {
         int parallelism = Runtime.getRuntime().availableProcessors();
-        for (long startedAt = firstSeed; startedAt < firstSeed + seedCount; startedAt += (long) parallelism * BATCH_SIZE) {
+        for (long startedAt = firstSeed;
+                startedAt < firstSeed + seedCount;
+                startedAt += (long) parallelism * BATCH_SIZE) {
             List<Future<@Nullable Violation>> batches = new ArrayList<>();
             List<Map<String, Integer>> countsPerBatch = new ArrayList<>();
             for (int i = 0; i < parallelism; i++) {

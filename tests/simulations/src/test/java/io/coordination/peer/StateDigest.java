@@ -146,7 +146,8 @@ final class StateDigest {
             add(recovery.coldVector());
             return;
         }
-        List<NamedField> relevantFields = FIELDS_BY_CLASS.computeIfAbsent(value.getClass(), StateDigest::relevantFields);
+        List<NamedField> relevantFields =
+                FIELDS_BY_CLASS.computeIfAbsent(value.getClass(), StateDigest::relevantFields);
         if (value instanceof Claim claim) {
             ignoreStaleFields(claim, relevantFields);
         }

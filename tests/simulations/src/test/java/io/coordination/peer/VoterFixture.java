@@ -35,7 +35,8 @@ final class VoterFixture {
         PeerGroup group = new PeerGroup(List.of("a", "b", "c"), LEASE, Duration.ofSeconds(1), true);
         ProcessId self = new ProcessId("a", 1);
         PeerTimes times = PeerTimes.of(group);
-        PeerContext context = PeerContext.of(self, group, times, (node, incarnation, message) -> sentMessages.add(message));
+        PeerContext context =
+                PeerContext.of(self, group, times, (node, incarnation, message) -> sentMessages.add(message));
         Recovery recovery = new Recovery(context, Recovery.Mode.WAIT, moment());
         voter = new Voter(context, recovery, ceiling, 0, moment());
         advance(times.quarantine() / NANOS_PER_MILLI + 1);
@@ -52,7 +53,8 @@ final class VoterFixture {
      */
     List<PeerMessage> request(String node, Resource resource, long ticket, long tokenBase, boolean held) {
         ProcessId process = new ProcessId(node, 1);
-        Ask request = new Ask(resource, moment(), new Ticket(ticket, process), tokenBaseOffset() + tokenBase, LEASE, held, false);
+        Ask request = new Ask(
+                resource, moment(), new Ticket(ticket, process), tokenBaseOffset() + tokenBase, LEASE, held, false);
         sentMessages.clear();
         voter.onAcquire(process, request, moment());
         return List.copyOf(sentMessages);

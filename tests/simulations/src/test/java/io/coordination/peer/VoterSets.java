@@ -178,7 +178,9 @@ final class VoterSets {
     // ---- steps
 
     private boolean computeCovers(Value subset, Value other) {
-        if (subset.isTerminated != other.isTerminated || subset.tick != other.tick || !isSubset(subset.inputs, other.inputs)) {
+        if (subset.isTerminated != other.isTerminated
+                || subset.tick != other.tick
+                || !isSubset(subset.inputs, other.inputs)) {
             return false;
         }
         int from = 0;

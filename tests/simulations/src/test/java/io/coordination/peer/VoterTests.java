@@ -46,7 +46,8 @@ class VoterTests {
         assertThat(slowDiskFixture.completeCeilingWrite())
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(slowDiskFixture.tokenBaseOffset() + 2));
+                        Grant.class,
+                        grant -> assertThat(grant.base()).isEqualTo(slowDiskFixture.tokenBaseOffset() + 2));
     }
 
     @Test
@@ -112,7 +113,8 @@ class VoterTests {
                     VoterFixture fullFixture = new VoterFixture();
                     assertThat(fullFixture.request("one", SEAT, 1, 1, false)).hasExactlyElementsOfTypes(Grant.class);
                     Resource another = Resource.named("another");
-                    assertThat(fullFixture.request("one", another, 2, 2, false)).hasExactlyElementsOfTypes(Refused.class);
+                    assertThat(fullFixture.request("one", another, 2, 2, false))
+                            .hasExactlyElementsOfTypes(Refused.class);
                     fullFixture.release("one", another, "two");
                     assertThat(fullFixture.voter.record(another)).isNull();
                     fullFixture.advance(1);

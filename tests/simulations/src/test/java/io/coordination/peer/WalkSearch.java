@@ -36,7 +36,11 @@ final class WalkSearch {
     }
 
     static @Nullable Violation search(
-            long firstSeed, long seedCount, PeerWalkSetting setting, int faultFreePhaseInterval, Map<String, Integer> counts) {
+            long firstSeed,
+            long seedCount,
+            PeerWalkSetting setting,
+            int faultFreePhaseInterval,
+            Map<String, Integer> counts) {
         for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
             String message = violation(new PeerWalk(seed, setting, counts, false), seed % faultFreePhaseInterval == 0);
             if (message != null) {

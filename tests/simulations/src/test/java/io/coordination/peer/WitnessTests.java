@@ -26,8 +26,10 @@ class WitnessTests {
     private static final PeerWalkSetting RECOVERY_BY_READING = PeerWalkSetting.READING.withLeaseTicks(30);
     private static final PeerWalkSetting COLD_START = PeerWalkSetting.FRESH.withLeaseTicks(30);
 
-    private static final PeerWalkSetting VOTER_LIST_ROLLOUT = RECOVERY_BY_READING.with(PeerWalkSetting.Feature.ROLLOUTS);
-    private static final PeerWalkSetting SKEWED_CLOCKS = RECOVERY_BY_WAITING.withLeaseTicks(3)
+    private static final PeerWalkSetting VOTER_LIST_ROLLOUT =
+            RECOVERY_BY_READING.with(PeerWalkSetting.Feature.ROLLOUTS);
+    private static final PeerWalkSetting SKEWED_CLOCKS = RECOVERY_BY_WAITING
+            .withLeaseTicks(3)
             .with(PeerWalkSetting.Feature.DATA_DIRECTORIES)
             .withExcessSkewTicks(20);
 
@@ -89,22 +91,23 @@ class WitnessTests {
 
     @Test
     void lateGrantFromBeforeYieldIsCounted() {
-        assertTwoHoldersWithout("R3 grants from before its yield count", RECOVERY_BY_WAITING.withLeaseTicks(30), peers -> {
-            peers.recoverAllVoters();
-            peers.acquire("q");
-            peers.advance(1);
-            peers.acquire("p");
-            peers.deliver("p", "b", Ask.class);
-            peers.deliver("q", "b", Ask.class);
-            peers.deliver("b", "p", Wanted.class);
-            peers.deliver("p", "b", Ask.class);
-            peers.exchangeMessages("q", "b");
-            peers.exchangeMessages("q", "c");
-            peers.exchangeMessages("q", "b");
-            peers.exchangeMessages("q", "c");
-            peers.deliver("b", "p", Grant.class);
-            peers.exchangeMessages("p", "a");
-        });
+        assertTwoHoldersWithout(
+                "R3 grants from before its yield count", RECOVERY_BY_WAITING.withLeaseTicks(30), peers -> {
+                    peers.recoverAllVoters();
+                    peers.acquire("q");
+                    peers.advance(1);
+                    peers.acquire("p");
+                    peers.deliver("p", "b", Ask.class);
+                    peers.deliver("q", "b", Ask.class);
+                    peers.deliver("b", "p", Wanted.class);
+                    peers.deliver("p", "b", Ask.class);
+                    peers.exchangeMessages("q", "b");
+                    peers.exchangeMessages("q", "c");
+                    peers.exchangeMessages("q", "b");
+                    peers.exchangeMessages("q", "c");
+                    peers.deliver("b", "p", Grant.class);
+                    peers.exchangeMessages("p", "a");
+                });
     }
 
     @Test
@@ -147,29 +150,31 @@ class WitnessTests {
 
     @Test
     void requestOvertakingItsReleaseJumpsTheQueue() {
-        assertServedWithout("V6 an owner keeps what it gave back", RECOVERY_BY_WAITING.withLeaseTicks(30), "p", peers -> {
-            acquireWhileQWaits(peers);
-            peers.release("p");
-            peers.acquire("p");
-            for (String voter : new String[] {"a", "b"}) {
-                peers.deliverNewest("p", voter);
-                peers.deliver(voter, "p", Grant.class);
-            }
-        });
+        assertServedWithout(
+                "V6 an owner keeps what it gave back", RECOVERY_BY_WAITING.withLeaseTicks(30), "p", peers -> {
+                    acquireWhileQWaits(peers);
+                    peers.release("p");
+                    peers.acquire("p");
+                    for (String voter : new String[] {"a", "b"}) {
+                        peers.deliverNewest("p", voter);
+                        peers.deliver(voter, "p", Grant.class);
+                    }
+                });
     }
 
     @Test
     void namedSuccessorPrecedesEarlierWaiter() {
-        assertServedWithout("V10 a named successor is passed over", RECOVERY_BY_WAITING.withLeaseTicks(30), "q", peers -> {
-            acquireWhileQWaits(peers);
-            requestFrom(peers, "c", "a", "b", "c");
-            peers.release("p", "c");
-            for (String voter : new String[] {"a", "b", "c"}) {
-                peers.exchangeMessages("p", voter);
-                peers.exchangeMessages("q", voter);
-                peers.exchangeMessages("c", voter);
-            }
-        });
+        assertServedWithout(
+                "V10 a named successor is passed over", RECOVERY_BY_WAITING.withLeaseTicks(30), "q", peers -> {
+                    acquireWhileQWaits(peers);
+                    requestFrom(peers, "c", "a", "b", "c");
+                    peers.release("p", "c");
+                    for (String voter : new String[] {"a", "b", "c"}) {
+                        peers.exchangeMessages("p", voter);
+                        peers.exchangeMessages("q", voter);
+                        peers.exchangeMessages("c", voter);
+                    }
+                });
     }
 
     @Test
@@ -245,24 +250,25 @@ class WitnessTests {
 
     @Test
     void floorAfterWaitingIsBelowEarlierGrant() {
-        assertTokenDecreasesWithout("S7 the floor is not the wall clock", RECOVERY_BY_WAITING.withClockTicks(6), peers -> {
-            peers.setClockAhead("p", 6);
-            peers.recoverAllVoters();
-            peers.acquire("p");
-            peers.exchangeMessages("p", "a");
-            peers.exchangeMessages("p", "b");
-            peers.restart("a");
-            peers.dropAllMessages();
-            peers.advance(5);
-            // The fencing token base is chosen before the voter has recovered, and arrives afterwards.
-            peers.acquire("q");
-            peers.advance(2);
-            peers.tick("a");
-            peers.deliver("q", "a", Ask.class);
-            peers.deliver("q", "c", Ask.class);
-            peers.exchangeMessages("q", "a");
-            peers.exchangeMessages("q", "c");
-        });
+        assertTokenDecreasesWithout(
+                "S7 the floor is not the wall clock", RECOVERY_BY_WAITING.withClockTicks(6), peers -> {
+                    peers.setClockAhead("p", 6);
+                    peers.recoverAllVoters();
+                    peers.acquire("p");
+                    peers.exchangeMessages("p", "a");
+                    peers.exchangeMessages("p", "b");
+                    peers.restart("a");
+                    peers.dropAllMessages();
+                    peers.advance(5);
+                    // The fencing token base is chosen before the voter has recovered, and arrives afterwards.
+                    peers.acquire("q");
+                    peers.advance(2);
+                    peers.tick("a");
+                    peers.deliver("q", "a", Ask.class);
+                    peers.deliver("q", "c", Ask.class);
+                    peers.exchangeMessages("q", "a");
+                    peers.exchangeMessages("q", "c");
+                });
     }
 
     @Test
@@ -378,17 +384,18 @@ class WitnessTests {
 
     @Test
     void responseOfReplacedProcessIsCounted() {
-        assertTwoHoldersWithout("S3 answers are not checked against each other", RECOVERY_BY_READING.withVoters(5), peers -> {
-            delayGrantOfBAndRestart(peers);
-            peers.exchangeMessages("b", "a");
-            peers.restart("a");
-            peers.exchangeMessages("a", "c");
-            peers.exchangeMessages("a", "d");
-            peers.exchangeMessages("a", "e");
-            peers.exchangeMessages("b", "d");
-            peers.exchangeMessages("b", "e");
-            deliverDelayedGrantOfB(peers);
-        });
+        assertTwoHoldersWithout(
+                "S3 answers are not checked against each other", RECOVERY_BY_READING.withVoters(5), peers -> {
+                    delayGrantOfBAndRestart(peers);
+                    peers.exchangeMessages("b", "a");
+                    peers.restart("a");
+                    peers.exchangeMessages("a", "c");
+                    peers.exchangeMessages("a", "d");
+                    peers.exchangeMessages("a", "e");
+                    peers.exchangeMessages("b", "d");
+                    peers.exchangeMessages("b", "e");
+                    deliverDelayedGrantOfB(peers);
+                });
     }
 
     @Test
@@ -631,7 +638,10 @@ class WitnessTests {
     }
 
     private static void assertViolatedOnlyWithout(
-            String rule, PeerWalkSetting setting, Consumer<PeerScript> script, Function<PeerScript, Boolean> isViolation) {
+            String rule,
+            PeerWalkSetting setting,
+            Consumer<PeerScript> script,
+            Function<PeerScript, Boolean> isViolation) {
         boolean isViolated = Mutations.named(rule).mutant().run(() -> {
             PeerScript weakened = new PeerScript(setting);
             script.accept(weakened);

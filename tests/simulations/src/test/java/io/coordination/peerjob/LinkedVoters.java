@@ -48,7 +48,8 @@ final class LinkedVoters {
             ProcessId id = new ProcessId(node, ++lastIncarnation);
             PeerChannel channel = createChannel(id);
             stores.put(
-                    node, new PeerJobStore(id, GROUP, channel, () -> !nodesUnableToLock.contains(node), clock(node), time));
+                    node,
+                    new PeerJobStore(id, GROUP, channel, () -> !nodesUnableToLock.contains(node), clock(node), time));
             channel.start();
         }
         time.advance(Duration.ofSeconds(1));

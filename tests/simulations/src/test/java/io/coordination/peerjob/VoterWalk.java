@@ -139,7 +139,8 @@ final class VoterWalk {
             Bundle bundle = new Bundle(Map.copyOf(protocol.incarnations), List.of(message));
             int copies = !hasFaults ? 1 : random.nextInt(8) == 0 ? 2 * random.nextInt(2) : 1;
             for (int i = 0; i < copies; i++) {
-                long delay = random.nextLong(hasFaults && random.nextInt(4) == 0 ? 200 * NANOS_PER_MILLI : NANOS_PER_MILLI);
+                long delay =
+                        random.nextLong(hasFaults && random.nextInt(4) == 0 ? 200 * NANOS_PER_MILLI : NANOS_PER_MILLI);
                 time.at(time.nanos() + delay, () -> node(to).step(node -> node.onReceived(id, bundle, node(to).now())));
             }
         }

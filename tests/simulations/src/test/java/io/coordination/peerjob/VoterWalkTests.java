@@ -27,8 +27,10 @@ class VoterWalkTests {
                         .as("seed %d", seed)
                         .doesNotThrowAnyException());
 
-        assertThat(walks.stream().mapToInt(walk -> walk.writtenChanges.size()).sum()).isGreaterThan(3 * walks.size());
-        assertThat(walks.stream().mapToInt(walk -> walk.rejectedChanges.size()).sum()).isGreaterThan(3 * walks.size());
+        assertThat(walks.stream().mapToInt(walk -> walk.writtenChanges.size()).sum())
+                .isGreaterThan(3 * walks.size());
+        assertThat(walks.stream().mapToInt(walk -> walk.rejectedChanges.size()).sum())
+                .isGreaterThan(3 * walks.size());
         assertThat(walks.stream().mapToInt(walk -> walk.restarts).sum()).isGreaterThan(3 * walks.size());
     }
 

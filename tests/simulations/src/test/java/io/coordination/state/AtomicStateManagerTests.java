@@ -96,12 +96,13 @@ class AtomicStateManagerTests {
 
     @Test
     void actionsAreUndoneInReverseIfALaterOneFails() throws Exception {
-        AtomicStateManager<String, String> machine = start(go -> go.then("one", loggingAction("one"), loggingAction("undo one"))
-                .then("two", loggingAction("two"), failingAction("stuck"))
-                .then("three", context -> {
-                    context.onRollback(loggingAction("undo part of three"));
-                    throw new IOException("broken");
-                }));
+        AtomicStateManager<String, String> machine =
+                start(go -> go.then("one", loggingAction("one"), loggingAction("undo one"))
+                        .then("two", loggingAction("two"), failingAction("stuck"))
+                        .then("three", context -> {
+                            context.onRollback(loggingAction("undo part of three"));
+                            throw new IOException("broken");
+                        }));
 
         TransitionResult<String> result = machine.fire("go");
 

@@ -17,7 +17,8 @@ class MachineConcurrencyTests {
     /** Validates the check itself, using a specification that deliberately reports wrong versions. */
     @Test
     void skippedVersionIsDetected() {
-        assertThatThrownBy(() -> ConcurrencyCheck.runStressTest(MachineSubject.class, VersionSkippingSpecification.class, 50))
+        assertThatThrownBy(() ->
+                        ConcurrencyCheck.runStressTest(MachineSubject.class, VersionSkippingSpecification.class, 50))
                 .isInstanceOf(LincheckAssertionError.class);
     }
 

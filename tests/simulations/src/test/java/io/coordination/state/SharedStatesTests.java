@@ -232,7 +232,8 @@ class SharedStatesTests {
             // Simulates a holder that has not noticed the loss of its lease: the lease is still held, but its token is
             // older
             Lease supersededLease = locks.acquire(Resource.named("earlier"));
-            AtomicStateManager<String, String> superseded = instanceA.of(order(this::withCharge), "17", supersededLease);
+            AtomicStateManager<String, String> superseded =
+                    instanceA.of(order(this::withCharge), "17", supersededLease);
             try (Lease lease = locks.acquire(Resource.of("order", "17"))) {
                 assertThat(instanceB
                                 .of(order(transition -> transition), "17", lease)

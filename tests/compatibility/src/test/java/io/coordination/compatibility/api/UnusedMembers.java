@@ -26,7 +26,8 @@ final class UnusedMembers {
 
     static List<String> find(JavacTask analyzedTask, ProgramReferences references, Released release) {
         UnusedMembers unused = new UnusedMembers(analyzedTask, references);
-        release.types().forEach(name -> unused.inspect(analyzedTask.getElements().getTypeElement(name)));
+        release.types()
+                .forEach(name -> unused.inspect(analyzedTask.getElements().getTypeElement(name)));
         return unused.names;
     }
 

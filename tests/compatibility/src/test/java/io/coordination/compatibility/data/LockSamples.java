@@ -111,7 +111,9 @@ final class LockSamples {
         assertThat(acquireGranted(leases, request(EXPIRED, SECOND_TICKET, UNEXPIRED_LEASE)))
                 .as("next token of " + EXPIRED)
                 .isGreaterThan(token);
-        assertThat(leases.renew(expiredRequest)).as("renewal of the previous lease").isEqualTo(new RenewAnswer.NotHeld());
+        assertThat(leases.renew(expiredRequest))
+                .as("renewal of the previous lease")
+                .isEqualTo(new RenewAnswer.NotHeld());
     }
 
     /**
@@ -120,7 +122,8 @@ final class LockSamples {
      */
     static void hold(BlockingLeaseStore leases, Resource resource) throws Exception {
         long token = acquireGranted(leases, request(resource, FIRST_TICKET, UNEXPIRED_LEASE));
-        acquireGranted(leases, new LeaseRequest(resource, FIRST_TICKET, UNEXPIRED_LEASE, holder(token), new Moment(0, 0)));
+        acquireGranted(
+                leases, new LeaseRequest(resource, FIRST_TICKET, UNEXPIRED_LEASE, holder(token), new Moment(0, 0)));
     }
 
     /** Verifies that a lease is still held, ends it, and returns its token base. */

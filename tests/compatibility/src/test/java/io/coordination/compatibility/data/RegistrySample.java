@@ -16,8 +16,8 @@ final class RegistrySample {
 
     private static final String CLUSTER = "Kasse";
     private static final String RUNNING_INSTANCE_ID = "0123456789abcdef0123456789abcdef";
-    private static final String DETAILS = "1 MCowBQYDK2VuAyEA3p7bfXt9wbTTW2HC7OQ1Nz+DQ8hbeGdNrfx+FG+IK08= " + RUNNING_INSTANCE_ID
-            + " ws://[::1]:4711 ws://127.0.0.1:4711";
+    private static final String DETAILS = "1 MCowBQYDK2VuAyEA3p7bfXt9wbTTW2HC7OQ1Nz+DQ8hbeGdNrfx+FG+IK08= "
+            + RUNNING_INSTANCE_ID + " ws://[::1]:4711 ws://127.0.0.1:4711";
 
     private RegistrySample() {}
 

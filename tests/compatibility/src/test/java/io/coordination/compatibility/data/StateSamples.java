@@ -109,8 +109,8 @@ final class StateSamples {
 
     static void assertStillPending(Product product) throws Exception {
         try (StateManagers managers = StateManagers.create()) {
-            AtomicStateManager<Order, Event> order =
-                    new SharedStates(managers, product.states()).of(orderDefinition(print -> {}, undo -> {}), PENDING_KEY);
+            AtomicStateManager<Order, Event> order = new SharedStates(managers, product.states())
+                    .of(orderDefinition(print -> {}, undo -> {}), PENDING_KEY);
             assertThat(order.state()).isEqualTo(Order.PAID);
             assertThat(order.fire(Event.PRINT).status())
                     .as("the same transition in another instance")
@@ -156,7 +156,8 @@ final class StateSamples {
                 state.stamp(),
                 state.definition(),
                 pending);
-        assertThat(product.states().replace(MACHINE_NAME, key, load(product, key).stamp(), stateAfterKill))
+        assertThat(product.states()
+                        .replace(MACHINE_NAME, key, load(product, key).stamp(), stateAfterKill))
                 .isTrue();
     }
 

@@ -46,8 +46,11 @@ record Tables(DataSource connections, String escapedCharacters) implements Store
     @Override
     public void save(Path sample, Build writer) throws Exception {
         StringBuilder sql = new StringBuilder(readScripts(writer));
-        for (String name :
-                CREATE_TABLE_PATTERN.matcher(sql).results().map(table -> table.group(1)).toList()) {
+        for (String name : CREATE_TABLE_PATTERN
+                .matcher(sql)
+                .results()
+                .map(table -> table.group(1))
+                .toList()) {
             new JdbcTemplate(connections)
                     .query("select * from " + name + " order by 2, 3, 1", (row, number) -> toInsertStatement(name, row))
                     .forEach(sql::append);

@@ -41,7 +41,8 @@ final class BoxOffices implements AutoCloseable {
     private final ConfigurableApplicationContext otherDiscovered = discovered("copy-b", WebApplicationType.NONE);
     private final ConfigurableApplicationContext discovered = discovered("copy-a", WebApplicationType.SERVLET);
     private final CountDownLatch closeLatch = new CountDownLatch(1);
-    private final Lease printer = idleInstance.getBean(DistributedLockManager.class).acquire(PRINTER);
+    private final Lease printer =
+            idleInstance.getBean(DistributedLockManager.class).acquire(PRINTER);
 
     BoxOffices() throws InterruptedException {}
 
@@ -53,7 +54,8 @@ final class BoxOffices implements AutoCloseable {
                         "coordination.peers.workers=false",
                         "coordination.peers.fresh=true",
                         "coordination.operations.concurrency=4")
-                .run(Stream.concat(memberArguments.stream(), Stream.of(arguments)).toArray(String[]::new));
+                .run(Stream.concat(memberArguments.stream(), Stream.of(arguments))
+                        .toArray(String[]::new));
     }
 
     private static ConfigurableApplicationContext discovered(String node, WebApplicationType type) {

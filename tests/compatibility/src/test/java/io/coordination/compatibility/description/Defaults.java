@@ -43,8 +43,8 @@ final class Defaults {
                         LeaderOnly.class)
                 .flatMap(annotation -> Arrays.stream(annotation.getDeclaredMethods())
                         .filter(attribute -> attribute.getDefaultValue() != null)
-                        .map(attribute ->
-                                createFact("annotation", annotation, attribute.getName(), attribute.getDefaultValue())));
+                        .map(attribute -> createFact(
+                                "annotation", annotation, attribute.getName(), attribute.getDefaultValue())));
         return Stream.concat(options, attributes);
     }
 

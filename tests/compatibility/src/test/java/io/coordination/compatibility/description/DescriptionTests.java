@@ -42,7 +42,9 @@ class DescriptionTests {
         SortedSet<Fact> current = new TreeSet<>();
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             current.addAll(description.facts());
-            assertThat(releases).flatMap(release -> release.findIncompatibilities(current)).isEmpty();
+            assertThat(releases)
+                    .flatMap(release -> release.findIncompatibilities(current))
+                    .isEmpty();
         });
     }
 

@@ -36,7 +36,8 @@ final class Endpoints {
         return Stream.of(
                         parameters(),
                         Json.fields(
-                                "endpoint coordination", fetchJson(restClient.get().uri("/coordination"))),
+                                "endpoint coordination",
+                                fetchJson(restClient.get().uri("/coordination"))),
                         Json.fields("endpoint coordinationpage", fetchPage()),
                         Json.fields(
                                 "health indicator coordination",
@@ -46,7 +47,8 @@ final class Endpoints {
 
     /** Invokes an action on each endpoint that supports actions. */
     Stream<Fact> actions() throws InterruptedException {
-        JsonNode retryRollback = fetchPage().path("problems")
+        JsonNode retryRollback = fetchPage()
+                .path("problems")
                 .valueStream()
                 .map(problem -> problem.path("action"))
                 .filter(action -> action.path("action").asString("").equals("undo-again"))
@@ -64,8 +66,11 @@ final class Endpoints {
     }
 
     private JsonNode post(String path, Object body) {
-        return fetchJson(
-                restClient.post().uri(path).contentType(MediaType.APPLICATION_JSON).body(body));
+        return fetchJson(restClient
+                .post()
+                .uri(path)
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(body));
     }
 
     private Stream<Fact> parameters() {

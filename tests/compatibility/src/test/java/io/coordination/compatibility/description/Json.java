@@ -33,7 +33,8 @@ final class Json {
                 : value.propertyStream()
                         .flatMap(field -> facts(subject, path + "." + normalizeKey(field.getKey()), field.getValue()));
         return Stream.concat(
-                Stream.of(new Fact(subject, "field " + path, path.endsWith(".thread") ? "text" : describeType(value))), nestedFacts);
+                Stream.of(new Fact(subject, "field " + path, path.endsWith(".thread") ? "text" : describeType(value))),
+                nestedFacts);
     }
 
     /** Replaces a key that is a process id with a wildcard, because process ids differ on every run. */

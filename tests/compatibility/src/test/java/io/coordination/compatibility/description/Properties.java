@@ -31,7 +31,10 @@ final class Properties {
             String defaultValue =
                     property.has("defaultValue") ? property.path("defaultValue").asString() : "none";
             Stream<Fact> facts = Stream.of(
-                    new Fact("property " + name, "type", PACKAGE_PREFIX_PATTERN.matcher(type).replaceAll("")),
+                    new Fact(
+                            "property " + name,
+                            "type",
+                            PACKAGE_PREFIX_PATTERN.matcher(type).replaceAll("")),
                     new Fact("property " + name, "default", defaultValue));
             Matcher map = MAP_OF_STARTER_TYPE.matcher(type);
             return map.matches()

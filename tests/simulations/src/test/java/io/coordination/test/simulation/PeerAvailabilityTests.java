@@ -255,9 +255,12 @@ class PeerAvailabilityTests {
         TrackedAcquisition request = cluster.request(worker(1), SEAT);
         cluster.advance(2 * DELAY_NANOS);
         assertThat(cluster.isReady(voter(1))).isFalse();
-        assertThat(request.isGranted()).as("served by the remaining voter alone").isFalse();
+        assertThat(request.isGranted())
+                .as("served by the remaining voter alone")
+                .isFalse();
         long elapsed = cluster.advanceUntil(() -> cluster.isReady(voter(1)), 2 * LEASE.toNanos());
         assertThat(elapsed).isBetween(EXCLUSION_NANOS - 2 * DELAY_NANOS, EXCLUSION_NANOS);
-        assertThat(cluster.advanceUntil(request::isGranted, LEASE.toNanos())).isLessThanOrEqualTo(4 * RETRY_NANOS + 2 * DELAY_NANOS);
+        assertThat(cluster.advanceUntil(request::isGranted, LEASE.toNanos()))
+                .isLessThanOrEqualTo(4 * RETRY_NANOS + 2 * DELAY_NANOS);
     }
 }

@@ -106,7 +106,8 @@ class PeerCostTests {
         cluster.resetCounts();
         assertThat(first.handOverTo(second, cluster)).isEqualTo(delays);
         cluster.advance(1_000 * NANOS_PER_MILLI);
-        assertThat(cluster.sent()).isEqualTo(Map.of("Free", freeMessages, "confirmation", freeMessages, "Grant", grantMessages));
+        assertThat(cluster.sent())
+                .isEqualTo(Map.of("Free", freeMessages, "confirmation", freeMessages, "Grant", grantMessages));
     }
 
     @ParameterizedTest

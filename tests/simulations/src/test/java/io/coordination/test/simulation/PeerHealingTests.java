@@ -93,7 +93,8 @@ class PeerHealingTests {
     }
 
     /** Repeatedly requests, holds and releases the lock while faults are active. */
-    private void requestRepeatedly(SimulatedCluster cluster, String node, SplittableRandom random, boolean[] faultsActive) {
+    private void requestRepeatedly(
+            SimulatedCluster cluster, String node, SplittableRandom random, boolean[] faultsActive) {
         if (faultsActive[0]) {
             if (cluster.isRunning(node) && cluster.process(node).machine.isRunning()) {
                 holdAndClose(
@@ -103,7 +104,8 @@ class PeerHealingTests {
                                 SEAT,
                                 SimulatedCluster.LONG_WAIT.withWaitAtMost(Duration.ofSeconds(1 + random.nextInt(20)))));
             }
-            cluster.schedule(random.nextLong(LEASE.toNanos()), () -> requestRepeatedly(cluster, node, random, faultsActive));
+            cluster.schedule(
+                    random.nextLong(LEASE.toNanos()), () -> requestRepeatedly(cluster, node, random, faultsActive));
         }
     }
 

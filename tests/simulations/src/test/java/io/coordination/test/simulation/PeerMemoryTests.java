@@ -36,7 +36,8 @@ class PeerMemoryTests {
                     });
             cluster.deliverAll();
             cluster.advance(NANOS_PER_MILLI);
-            maxRecords = Math.max(maxRecords, cluster.process(voter(2)).leaseStore.records());
+            maxRecords =
+                    Math.max(maxRecords, cluster.process(voter(2)).leaseStore.records());
         }
         assertThat(served[0]).isEqualTo(resourceCount);
         assertThat(maxRecords)
@@ -86,7 +87,9 @@ class PeerMemoryTests {
         for (SimulatedProcess process : cluster.processes()) {
             assertThat(process.locks.locks()).as("locks of %s", process).isEmpty();
             assertThat(process.leaseStore.claims()).as("claims of %s", process).isZero();
-            assertThat(process.leaseStore.records()).as("records of %s", process).isZero();
+            assertThat(process.leaseStore.records())
+                    .as("records of %s", process)
+                    .isZero();
         }
     }
 }

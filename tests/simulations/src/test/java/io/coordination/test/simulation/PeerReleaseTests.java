@@ -166,7 +166,8 @@ class PeerReleaseTests {
                 cluster.processes().stream().map(process -> process.id.nodeId()).toList();
         for (String from : nodes) {
             for (String to : nodes) {
-                long delay = NANOS_PER_MILLI + random.nextLong(random.nextInt(3) == 0 ? 60 * NANOS_PER_MILLI : NANOS_PER_MILLI);
+                long delay = NANOS_PER_MILLI
+                        + random.nextLong(random.nextInt(3) == 0 ? 60 * NANOS_PER_MILLI : NANOS_PER_MILLI);
                 cluster.speedUp(from, to, DELAY_NANOS - delay);
             }
         }

@@ -160,7 +160,8 @@ final class SimulatedCluster {
         if (isConfirmation && legacyVoters.contains(from)) {
             return;
         }
-        sent.merge(isConfirmation ? "confirmation" : envelope.message().getClass().getSimpleName(), 1, Integer::sum);
+        sent.merge(
+                isConfirmation ? "confirmation" : envelope.message().getClass().getSimpleName(), 1, Integer::sum);
         sentBy.merge(from, 1, Integer::sum);
         String link = from + ">" + envelope.to();
         if (cut.contains(link)) {

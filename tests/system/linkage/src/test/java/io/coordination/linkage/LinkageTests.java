@@ -39,11 +39,11 @@ class LinkageTests {
             CoordinationHealthIndicator org.springframework.boot.health.contributor.AbstractHealthIndicator
             CoordinationHealthIndicator org.springframework.boot.health.contributor.Health$Builder
             CoordinationLockRegistry org.springframework.integration.support.locks.DistributedLock
-            HibernateVersions org.hibernate.Filter.getParameterValue
-            HibernateVersions org.hibernate.engine.spi.SessionImplementor.findMultiple
-            HibernateVersions org.hibernate.type.descriptor.jdbc.JdbcType.isJson
-            HikariRecipe com.zaxxer.hikari.HikariConfig.getCredentialsProvider
-            HikariRecipe com.zaxxer.hikari.HikariCredentialsProvider
+            HibernateCompatibility org.hibernate.Filter.getParameterValue
+            HibernateCompatibility org.hibernate.engine.spi.SessionImplementor.findMultiple
+            HibernateCompatibility org.hibernate.type.descriptor.jdbc.JdbcType.isJson
+            HikariSettingsReader com.zaxxer.hikari.HikariConfig.getCredentialsProvider
+            HikariSettingsReader com.zaxxer.hikari.HikariCredentialsProvider
             SideBySideRegistry org.springframework.integration.support.locks.DistributedLock
             SideBySideRegistry org.springframework.integration.support.locks.RenewableLockRegistry.renewLock
             """;
@@ -62,7 +62,8 @@ class LinkageTests {
                 .toList();
 
         assertThat(SpringBootVersion.getVersion()).isEqualTo("3.5.0");
-        assertThat(missing).containsExactlyInAnyOrderElementsOf(GUARDED_USAGES.lines().toList());
+        assertThat(missing)
+                .containsExactlyInAnyOrderElementsOf(GUARDED_USAGES.lines().toList());
     }
 
     /**

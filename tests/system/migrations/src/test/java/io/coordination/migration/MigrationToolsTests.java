@@ -48,7 +48,8 @@ class MigrationToolsTests {
     static class MigrationsOnlyConfiguration {}
 
     private static void migrate(Database database, String... properties) {
-        Shop.start(database, List.of(MigrationsOnlyConfiguration.class), properties).close();
+        Shop.start(database, List.of(MigrationsOnlyConfiguration.class), properties)
+                .close();
     }
 
     @Test
@@ -62,7 +63,8 @@ class MigrationToolsTests {
         assertThat(examples).hasSize(3);
         assertThat(Database.readResource("application-flyway.yaml")).contains(examples.get(0));
         assertThat(Database.readResource("application-rollback.yaml")).contains(examples.get(1));
-        assertThat(Database.readResource("db/changelog/db.changelog-master.yaml")).contains(examples.get(2));
+        assertThat(Database.readResource("db/changelog/db.changelog-master.yaml"))
+                .contains(examples.get(2));
     }
 
     @ParameterizedTest
@@ -172,7 +174,8 @@ class MigrationToolsTests {
         migrate(
                 database,
                 FLYWAY_PROFILE,
-                "spring.flyway.locations=classpath:db/migration,classpath:io/coordination/jdbc/h2,filesystem:" + laterMigrations);
+                "spring.flyway.locations=classpath:db/migration,classpath:io/coordination/jdbc/h2,filesystem:"
+                        + laterMigrations);
 
         assertThat(database.jdbc()
                         .queryForList(
@@ -196,7 +199,8 @@ class MigrationToolsTests {
     void releasesWithDifferentTablesStartInAnyOrder(@TempDir Path earlier) throws IOException {
         Database database = Server.POSTGRESQL.createEmptyDatabase();
         Files.writeString(
-                earlier.resolve("R__coordination_tables.sql"), Database.readResource(Server.POSTGRESQL.releaseScript("0.1")));
+                earlier.resolve("R__coordination_tables.sql"),
+                Database.readResource(Server.POSTGRESQL.releaseScript("0.1")));
         String earlierRelease = "spring.flyway.locations=classpath:db/migration,filesystem:" + earlier;
 
         migrate(database, FLYWAY_PROFILE, earlierRelease);

@@ -52,7 +52,8 @@ class MissingTablesTests {
      */
     private record TableUsage(String feature, String table, String column, ThrowingCallable call) {}
 
-    private static List<TableUsage> listTableUsages(ConfigurableApplicationContext context, Database database, String prefix) {
+    private static List<TableUsage> listTableUsages(
+            ConfigurableApplicationContext context, Database database, String prefix) {
         Shop shop = context.getBean(Shop.class);
         Inbox inbox = context.getBean(Inbox.class);
         MessageId message = new MessageId(new ProcessId("box", 1), 1);
@@ -99,7 +100,10 @@ class MissingTablesTests {
         Throwable failure = catchFailure(usage);
         database.jdbc().execute("alter table away rename to " + table);
 
-        assertThat(failure).as(usage.feature()).message().contains(expectedAdvice(database.server(), prefix, usage.table()));
+        assertThat(failure)
+                .as(usage.feature())
+                .message()
+                .contains(expectedAdvice(database.server(), prefix, usage.table()));
     }
 
     private static void assertMissingColumnIsReported(Database database, String prefix, TableUsage usage) {
@@ -181,11 +185,14 @@ class MissingTablesTests {
         String baseName = table.split("_")[0];
         return "table " + prefix + table + " is missing. Create it with " + server.allTablesScript()
                 + " from the jar of the starter. "
-                + (prefix.equals("shop_") ? "Replace coordination_" + baseName + " with shop_" + baseName + " in" : "Or set");
+                + (prefix.equals("shop_")
+                        ? "Replace coordination_" + baseName + " with shop_" + baseName + " in"
+                        : "Or set");
     }
 
     private static Database createDatabaseWithTables(Server server, String prefix) {
-        return server.createEmptyDatabase().runScript(server.allTablesScript(), sql -> sql.replace("coordination_", prefix));
+        return server.createEmptyDatabase()
+                .runScript(server.allTablesScript(), sql -> sql.replace("coordination_", prefix));
     }
 
     private static ConfigurableApplicationContext start(Database database, String prefix) {

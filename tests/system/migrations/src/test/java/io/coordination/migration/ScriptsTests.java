@@ -25,7 +25,9 @@ class ScriptsTests {
     @ParameterizedTest
     @EnumSource
     void oneScriptCreatesAllTables(Server server) {
-        assertThat(server.createEmptyDatabase().runScript(server.allTablesScript()).describeSchema())
+        assertThat(server.createEmptyDatabase()
+                        .runScript(server.allTablesScript())
+                        .describeSchema())
                 .isEqualTo(Database.automaticSchema(server))
                 .contains("coordination_outbox_delivery unique key_id log_position")
                 .anyMatch(line -> line.startsWith("coordination_job state "));
@@ -55,8 +57,9 @@ class ScriptsTests {
     @ParameterizedTest
     @EnumSource
     void tablesOfRelease01GetNoApplicationColumn(Server server) throws IOException {
-        Database database =
-                createDatabaseOfRelease("0.1", server).runScript(server.releaseScript("0.2")).runScript(server.releaseScript("0.3"));
+        Database database = createDatabaseOfRelease("0.1", server)
+                .runScript(server.releaseScript("0.2"))
+                .runScript(server.releaseScript("0.3"));
         List<String> expected = Database.automaticSchema(server).stream()
                 .filter(line -> !line.matches("coordination_(lock|fence|state) application .*"))
                 .toList();

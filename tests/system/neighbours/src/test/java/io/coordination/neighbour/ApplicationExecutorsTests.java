@@ -37,7 +37,9 @@ class ApplicationExecutorsTests {
             for (Class<?> type : new Class<?>[] {
                 Executor.class, TaskScheduler.class, ScheduledExecutorService.class, MessageChannel.class
             }) {
-                assertThat(beanNamesOfType(cluster.app, type)).as(type.getName()).isEqualTo(beanNamesOfType(withoutPeers, type));
+                assertThat(beanNamesOfType(cluster.app, type))
+                        .as(type.getName())
+                        .isEqualTo(beanNamesOfType(withoutPeers, type));
             }
             assertThat(beanNamesOfType(cluster.app, Executor.class)).contains("applicationTaskExecutor");
         }

@@ -36,8 +36,8 @@ class ApplicationTypesTests {
 
     @Test
     void lazyApplicationConnectsAndReceivesMemberEvents() throws Exception {
-        try (Cluster cluster =
-                new Cluster(ListenerApplication.class, WebApplicationType.NONE, "--spring.main.lazy-initialization=true")) {
+        try (Cluster cluster = new Cluster(
+                ListenerApplication.class, WebApplicationType.NONE, "--spring.main.lazy-initialization=true")) {
             cluster.assertLocksAreExclusive();
 
             MemberListener listener = cluster.app.getBean(MemberListener.class);
@@ -47,8 +47,8 @@ class ApplicationTypesTests {
 
     @Test
     void virtualThreadsAreUsedIfEnabled() throws Exception {
-        try (Cluster cluster =
-                new Cluster(ListenerApplication.class, WebApplicationType.NONE, "--spring.threads.virtual.enabled=true")) {
+        try (Cluster cluster = new Cluster(
+                ListenerApplication.class, WebApplicationType.NONE, "--spring.threads.virtual.enabled=true")) {
             cluster.assertLocksAreExclusive();
 
             String thread = cluster.app

@@ -35,7 +35,8 @@ final class Cluster implements AutoCloseable {
     private static final Ports FREE_PORTS = new Ports(ProcessHandle.current().pid());
     private static final int APP_PORT = FREE_PORTS.next();
     private static final int PLAIN_PORT = FREE_PORTS.next();
-    private static final ConfigurableApplicationContext PLAIN_CONTEXT = start(Plain.class, WebApplicationType.NONE, "plain");
+    private static final ConfigurableApplicationContext PLAIN_CONTEXT =
+            start(Plain.class, WebApplicationType.NONE, "plain");
 
     private final HttpClient httpClient = HttpClient.newHttpClient();
     final ConfigurableApplicationContext app;
@@ -76,7 +77,8 @@ final class Cluster implements AutoCloseable {
     }
 
     int fetchStatus(int port, String path) throws Exception {
-        return httpClient.send(
+        return httpClient
+                .send(
                         HttpRequest.newBuilder(URI.create("http://localhost:" + port + path))
                                 .build(),
                         HttpResponse.BodyHandlers.discarding())

@@ -67,7 +67,8 @@ class ReplacedBeansTests {
 
         @Test
         void mockReceivesNoMessages() {
-            synchronizer.publish("orders", "17", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
+            synchronizer
+                    .publish("orders", "17", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                     .toCompletableFuture()
                     .join();
             verifyNoInteractions(orders);

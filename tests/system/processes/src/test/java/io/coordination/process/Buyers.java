@@ -95,7 +95,8 @@ final class Buyers implements AutoCloseable {
         }
     }
 
-    private boolean tryPurchase(int port, PurchaseMode purchase, String order, String seat) throws InterruptedException {
+    private boolean tryPurchase(int port, PurchaseMode purchase, String order, String seat)
+            throws InterruptedException {
         try {
             confirmations.add(new Confirmation(order, Http.call(port, TIMEOUT, purchase.name(), order, seat)));
             return true;

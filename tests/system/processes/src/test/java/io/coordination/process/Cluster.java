@@ -133,7 +133,8 @@ final class Cluster implements AutoCloseable {
             arguments.removeIf(existing -> existing.startsWith(name));
             arguments.add(argument);
         }
-        children.put(node, new ChildProcess(run, release.classPath(), arguments, directory.resolve(node + ".log"), history));
+        children.put(
+                node, new ChildProcess(run, release.classPath(), arguments, directory.resolve(node + ".log"), history));
     }
 
     /** Makes an instance acquire the lock of one seat and keep it until it receives another command. */
@@ -233,7 +234,7 @@ final class Cluster implements AutoCloseable {
     void awaitLinks() {
         for (String node : nodes) {
             await(node + " has its links", () -> {
-                String linkStates = links(node);
+                String linkStates = queryLinks(node);
                 return nodes.stream().allMatch(other -> other.equals(node) || linkStates.contains(other))
                         && !linkStates.contains("GONE")
                         && !linkStates.contains("SUSPECTED");
@@ -257,7 +258,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Returns an instance's view of the others, such as {@code box-b=UP box-c=GONE}. */
-    String links(String node) {
+    String queryLinks(String node) {
         child(node).send("links");
         return child(node).awaitResponse(Kind.LINKS).detail();
     }

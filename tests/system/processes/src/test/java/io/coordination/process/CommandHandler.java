@@ -48,14 +48,14 @@ final class CommandHandler {
             switch (parts[0]) {
                 case "hold" -> new Thread(() -> hold(parts[1]), "holder").start();
                 case "write", "release" -> holderCommands.add(parts[0]);
-                case "links" -> reporter.report(Kind.LINKS, links());
+                case "links" -> reporter.report(Kind.LINKS, describeLinks());
                 case "link-types" -> reporter.report(Kind.LINKS, describeLinkTypes());
                 default -> reporter.report(Kind.BROKEN, "Unknown command: " + command);
             }
         }
     }
 
-    private String links() {
+    private String describeLinks() {
         return channel.members().stream()
                 .map(member -> member.node() + "=" + member.state())
                 .collect(Collectors.joining(" "));

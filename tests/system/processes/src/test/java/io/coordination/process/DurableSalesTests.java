@@ -35,7 +35,9 @@ class DurableSalesTests {
             shop.start(SEED);
             // A short run needs one takeover that does not depend on the seed
             shop.beginFault(ServerFault.LONG_PAUSE, shop.servers.get(0));
-            await("another process undoes a sale of the paused process", () -> shop.records.countRefundsDuringPause() > 0);
+            await(
+                    "another process undoes a sale of the paused process",
+                    () -> shop.records.countRefundsDuringPause() > 0);
             shop.endFault(ServerFault.LONG_PAUSE, shop.servers.get(0));
 
             new RandomFaults(shop, SEED).inject(FAULTS);

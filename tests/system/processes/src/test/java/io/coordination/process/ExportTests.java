@@ -41,8 +41,8 @@ class ExportTests {
             long lastIdAfterFaults = applications.queryLong("select max(id) from export");
             Awaitility.await("all permits are in use again")
                     .atMost(Duration.ofSeconds(90))
-                    .until(() ->
-                            applications.queryLong(MAX_OVERLAP_QUERY + " where one.id > ?", lastIdAfterFaults) >= ExportingInstance.PERMITS);
+                    .until(() -> applications.queryLong(MAX_OVERLAP_QUERY + " where one.id > ?", lastIdAfterFaults)
+                            >= ExportingInstance.PERMITS);
             applications.killAll();
 
             assertThat(applications.queryLong(MAX_OVERLAP_QUERY)).isEqualTo(ExportingInstance.PERMITS);

@@ -68,8 +68,9 @@ final class History {
                             maxTimeWithoutLeader = Math.max(maxTimeWithoutLeader, line.at() - previous.lastHeldAt()));
         }
         ReportedLease hold = new ReportedLease(run, line);
-        ReportedLease duplicate =
-                holdsBySeat.computeIfAbsent(line.seat(), seat -> new TreeMap<>()).putIfAbsent(line.token(), hold);
+        ReportedLease duplicate = holdsBySeat
+                .computeIfAbsent(line.seat(), seat -> new TreeMap<>())
+                .putIfAbsent(line.token(), hold);
         if (duplicate != null) {
             violations.add("Seat " + line.seat() + ": duplicate token: " + duplicate + "; and " + hold);
         }
@@ -236,7 +237,8 @@ final class History {
                 + count(Kind.ACCEPTED) + " writes accepted, " + count(Kind.REJECTED) + " rejected, "
                 + count(Kind.FAILED) + " failed; " + leaderCount + " leaders, at most "
                 + TimeUnit.NANOSECONDS.toMillis(maxTimeWithoutLeader) + " ms apart; " + count(Kind.LOST)
-                + " leases lost, " + count(Kind.REFUSED) + " acquisitions refused; " + count(Kind.PUBLISHING) + " messages, "
+                + " leases lost, " + count(Kind.REFUSED) + " acquisitions refused; " + count(Kind.PUBLISHING)
+                + " messages, "
                 + count(Kind.RECEIVED) + " deliveries";
     }
 }

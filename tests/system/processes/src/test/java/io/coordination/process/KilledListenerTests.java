@@ -48,7 +48,7 @@ class KilledListenerTests {
             CrossInstanceSynchronizer messages = publisher.getBean(CrossInstanceSynchronizer.class);
             int published = 0;
             for (int run = 0; run <= KILLS; run++) {
-                Process listenerProcess = listener(postgres.getJdbcUrl("postgres", "postgres"));
+                Process listenerProcess = listenerProcess(postgres.getJdbcUrl("postgres", "postgres"));
                 try {
                     awaitListenerJoined(messages, jdbc);
                     int target = published + SALES_BETWEEN_KILLS;
@@ -116,7 +116,7 @@ class KilledListenerTests {
         return application.run(arguments("publisher").toArray(String[]::new));
     }
 
-    private Process listener(String database) throws IOException {
+    private Process listenerProcess(String database) throws IOException {
         List<String> command = new ArrayList<>(arguments("listener"));
         command.add("--coordination.peers.role=worker");
         command.add("--coordination.jdbc.initialize-schema=always");

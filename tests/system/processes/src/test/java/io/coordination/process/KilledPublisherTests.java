@@ -55,7 +55,9 @@ class KilledPublisherTests {
                 }
 
                 List<Integer> sold = querySaleNumbers(jdbc, "sold");
-                await("all sales are booked", () -> querySaleNumbers(jdbc, "booked").size() >= sold.size());
+                await(
+                        "all sales are booked",
+                        () -> querySaleNumbers(jdbc, "booked").size() >= sold.size());
                 await(
                         "the outbox is empty",
                         () -> jdbc.queryForList("select id from coordination_outbox")

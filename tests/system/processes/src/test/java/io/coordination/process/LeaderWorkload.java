@@ -69,7 +69,7 @@ class LeaderWorkload implements LeadershipListener {
 
     @EventListener
     void onApplicationReady(ApplicationReadyEvent ready) {
-        Thread worker = new Thread(this::work, "leader");
+        Thread worker = new Thread(this::writeUntilStopped, "leader");
         worker.setDaemon(true);
         worker.start();
     }
@@ -79,7 +79,7 @@ class LeaderWorkload implements LeadershipListener {
         stopped.countDown();
     }
 
-    private void work() {
+    private void writeUntilStopped() {
         try {
             while (!stopped.await(WRITE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
                 write();

@@ -29,7 +29,7 @@ class MessageLoad {
     private final Random random;
     private final int maxPauseMillis;
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final Thread publisher = new Thread(this::talk, "talker");
+    private final Thread publisher = new Thread(this::publishUntilStopped, "talker");
 
     MessageLoad(CrossInstanceSynchronizer messages, Reporter reporter, String writer, long seed, int maxPauseMillis) {
         this.messages = messages;
@@ -64,7 +64,7 @@ class MessageLoad {
         publisher.join();
     }
 
-    private void talk() {
+    private void publishUntilStopped() {
         try {
             for (int number = 1; !stopped.await(random.nextInt(maxPauseMillis), TimeUnit.MILLISECONDS); number++) {
                 publish(writer + ":" + number);

@@ -32,7 +32,8 @@ final class MessageLossChecker {
                     () -> history.progress().hasReported(publisher, Kind.RECEIVED, now));
         }
         try {
-            cluster.await(node + " has all messages", () -> missedMessages(child, now).isEmpty());
+            cluster.await(
+                    node + " has all messages", () -> missedMessages(child, now).isEmpty());
         } catch (IllegalStateException timedOut) {
             report(child, missedMessages(child, now));
         }

@@ -67,7 +67,7 @@ class ProcessTests {
     void lateWriteOfPausedProcessIsFencedOff() {
         cluster.pauseLeaderUntilItsLeasesExpire(paused -> cluster.await(
                 paused + " is gone",
-                () -> cluster.links(paused.equals(A) ? B : A).contains(paused + "=GONE")));
+                () -> cluster.queryLinks(paused.equals(A) ? B : A).contains(paused + "=GONE")));
         cluster.awaitProgress(Cluster.NODES);
     }
 

@@ -89,7 +89,8 @@ final class RandomFaults {
             ServerFault fault = kinds.remove(0);
             Duration delay = Duration.ofMillis(random.nextInt(MAX_DELAY_MILLIS));
             PlannedFault plannedFault = new PlannedFault(fault, servers, delay, fault.randomDuration(random));
-            Duration startOffset = Collections.max(servers.stream().map(busyUntil::get).toList());
+            Duration startOffset =
+                    Collections.max(servers.stream().map(busyUntil::get).toList());
             servers.forEach(server -> busyUntil.put(server, startOffset.plus(plannedFault.estimatedTime())));
             plannedFaults.add(plannedFault);
             planned += servers.size();

@@ -209,7 +209,11 @@ final class RollingUpdate {
                                 + next.name(),
                         () -> progress.hasReported(node, kind, readyAt));
                 pauses.add(new Pause(
-                        node, kind, progress.longestPause(node, kind), replaced, Duration.ofNanos(readyAt - startedAt)));
+                        node,
+                        kind,
+                        progress.longestPause(node, kind),
+                        replaced,
+                        Duration.ofNanos(readyAt - startedAt)));
             }
         }
         if (linkType != null) {

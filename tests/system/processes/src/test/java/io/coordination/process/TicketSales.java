@@ -75,7 +75,11 @@ class TicketSales {
     @AtomicOperation(name = "reserve", rollback = "release")
     @Transactional
     public void reserve(Order order) {
-        jdbc.update("insert into reservation (attempt, order_id, node) values (?, ?, ?)", currentAttemptId(), order.id(), node);
+        jdbc.update(
+                "insert into reservation (attempt, order_id, node) values (?, ?, ?)",
+                currentAttemptId(),
+                order.id(),
+                node);
     }
 
     @AtomicOperation(name = "charge", rollback = "refund")

@@ -68,7 +68,8 @@ final class TicketServer {
     boolean isIdle() throws InterruptedException {
         assertThat(applications.isAlive(node)).as("%s is alive", node).isTrue();
         try {
-            return Http.call(port, TIMEOUT, TicketInstance.RUNNING_COUNT_REQUEST).equals("0");
+            return Http.call(port, TIMEOUT, TicketInstance.RUNNING_COUNT_REQUEST)
+                    .equals("0");
         } catch (UncheckedIOException notStartedYet) {
             return false;
         }

@@ -128,7 +128,8 @@ class UnreachableDatabaseTests {
                             .isEmpty());
             assertThat(lease.state()).isEqualTo(LeaseState.HELD);
             lease.close();
-            try (Lease nextLease = otherManager.acquire(SEAT, longLeaseOptions.withWaitAtMost(Duration.ofSeconds(60)))) {
+            try (Lease nextLease =
+                    otherManager.acquire(SEAT, longLeaseOptions.withWaitAtMost(Duration.ofSeconds(60)))) {
                 assertThat(nextLease.token()).isGreaterThan(lease.token());
             }
         }

@@ -27,7 +27,7 @@ final class NodePrograms {
         this.folder = folder;
     }
 
-    static Path node() {
+    static Path findNodeExecutable() {
         return Program.find("Install Node 18 or newer", "node", "nodejs");
     }
 
@@ -60,7 +60,7 @@ final class NodePrograms {
         }
         Path output = folder.resolve("output.txt");
         Process process = new ProcessBuilder(
-                        Stream.concat(Stream.of(node().toString(), file.toString()), Stream.of(arguments))
+                        Stream.concat(Stream.of(findNodeExecutable().toString(), file.toString()), Stream.of(arguments))
                                 .toList())
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

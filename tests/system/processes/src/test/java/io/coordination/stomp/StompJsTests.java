@@ -25,7 +25,7 @@ class StompJsTests {
 
     @BeforeEach
     void installModules() throws Exception {
-        NodePrograms.node();
+        NodePrograms.findNodeExecutable();
         nodePrograms = new NodePrograms(folder);
         nodePrograms.addModule("stomp__stompjs", "@stomp/stompjs");
         nodePrograms.addModule("ws", "ws");
@@ -34,7 +34,8 @@ class StompJsTests {
     @Test
     void clientCompletesAFullSession() throws Exception {
         try (TestHub hub = TestHub.acceptingAll()) {
-            List<String> lines = nodePrograms.run("stomp-js-client.js", hub.webSocketUri().toString(), "leave");
+            List<String> lines =
+                    nodePrograms.run("stomp-js-client.js", hub.webSocketUri().toString(), "leave");
             assertThat(lines)
                     .startsWith(
                             "CONNECTED 1.2 10000,0 hub",

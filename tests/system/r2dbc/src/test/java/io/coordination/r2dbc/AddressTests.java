@@ -68,8 +68,8 @@ class AddressTests {
     @Test
     void connectionDetailsOverrideTheProperties() {
         Postgres database = Postgres.create("details");
-        Class<?> type =
-                resolveBootClass("autoconfigure.r2dbc.R2dbcConnectionDetails", "r2dbc.autoconfigure.R2dbcConnectionDetails");
+        Class<?> type = resolveBootClass(
+                "autoconfigure.r2dbc.R2dbcConnectionDetails", "r2dbc.autoconfigure.R2dbcConnectionDetails");
         Object details = Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
@@ -140,7 +140,8 @@ class AddressTests {
                 .hasMessageContaining("cannot be translated: sslSni. Set spring.datasource.url")
                 .hasMessageNotContaining("secret");
 
-        acquireLock(Bank.withUrl(url, "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"));
+        acquireLock(Bank.withUrl(
+                url, "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"));
         assertThat(database.hasTable("coordination_lock")).isTrue();
     }
 

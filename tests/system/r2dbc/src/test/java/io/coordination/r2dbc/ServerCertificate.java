@@ -32,8 +32,8 @@ final class ServerCertificate {
         assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
 
         KeyStore keyStore = KeyStore.getInstance(keyStoreFile.toFile(), PASSWORD.toCharArray());
-        Path certificate =
-                writePem(folder, "CERTIFICATE", keyStore.getCertificate("server").getEncoded());
+        Path certificate = writePem(
+                folder, "CERTIFICATE", keyStore.getCertificate("server").getEncoded());
         Path key = writePem(
                 folder,
                 "PRIVATE KEY",

@@ -79,8 +79,10 @@ class TransactionTests {
             case "inner method" -> accounts.runLocked(id, accounts.runInTransaction(work));
             case "operator" -> accounts.runLocked(id, operator().transactional(work));
             case "operation" -> accounts.runAsTransactionalOperation(id, work);
-            case "outer" -> accounts.runInTransaction(accounts.runLocked(id, work).onErrorComplete());
-            default -> accounts.runInTransaction(accounts.runAsOperation(id, work).onErrorComplete());
+            case "outer" ->
+                accounts.runInTransaction(accounts.runLocked(id, work).onErrorComplete());
+            default ->
+                accounts.runInTransaction(accounts.runAsOperation(id, work).onErrorComplete());
         };
         runVariant.apply(accounts.incrementBalance(id)).block();
         assertThat(DATABASE.balance(id)).isEqualTo(1);
@@ -96,7 +98,8 @@ class TransactionTests {
     @Test
     void programmaticLeaseInTheContextIsChecked() throws InterruptedException {
         try (Lease lease = locks.acquire(resource)) {
-            Mono<Void> write = accounts.runInTransaction(accounts.incrementBalance(id).then(loseLease()))
+            Mono<Void> write = accounts.runInTransaction(
+                            accounts.incrementBalance(id).then(loseLease()))
                     .contextWrite(Context.of(Lease.class, lease));
 
             assertThatThrownBy(write::block).isInstanceOf(LeaseLostException.class);
@@ -145,10 +148,12 @@ class TransactionTests {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void concurrentCallsInOneTransactionAreSerialized(boolean isOperation) {
-        Mono<Void> increment =
-                isOperation ? accounts.runAsOperation(id, accounts.incrementBalance(id)) : accounts.runLocked(id, accounts.incrementBalance(id));
+        Mono<Void> increment = isOperation
+                ? accounts.runAsOperation(id, accounts.incrementBalance(id))
+                : accounts.runLocked(id, accounts.incrementBalance(id));
 
-        accounts.runInTransaction(Flux.range(0, 50).flatMap(index -> increment).then()).block();
+        accounts.runInTransaction(Flux.range(0, 50).flatMap(index -> increment).then())
+                .block();
 
         assertThat(DATABASE.balance(id)).isEqualTo(50);
     }
@@ -216,8 +221,8 @@ class TransactionTests {
                     for each row when (new.id = '%s') execute function pause()""".formatted(id));
         try (Connection blocker = DATABASE.jdbc().getDataSource().getConnection()) {
             blocker.createStatement().execute("select pg_advisory_lock(1)");
-            Disposable subscription =
-                    accounts.runInLockedTransaction(id, accounts.incrementBalance(id)).subscribe();
+            Disposable subscription = accounts.runInLockedTransaction(id, accounts.incrementBalance(id))
+                    .subscribe();
             await().until(() -> countSessions("wait_event = 'advisory'") == 1);
 
             subscription.dispose();

@@ -63,7 +63,8 @@ class TwoInstancesTests {
         public Mono<Void> add(@PathVariable String id, @PathVariable int request) {
             return request % 4 < 2
                     ? accounts.runInLockedTransaction(id, accounts.incrementBalance(id))
-                    : accounts.runInTransaction(accounts.runInLockedTransaction(id + "-inside", accounts.incrementBalance(id + "-inside")));
+                    : accounts.runInTransaction(
+                            accounts.runInLockedTransaction(id + "-inside", accounts.incrementBalance(id + "-inside")));
         }
 
         @Scheduled(fixedDelay = 200)

@@ -71,8 +71,11 @@ class WithStarterJdbcTests {
                             .executeWithoutResult(status ->
                                     bank.getBean(JdbcFencingGuard.class).check(lease)));
             accounts.runInLockedTransaction("a", accounts.incrementBalance("a")).block();
-            assertThatThrownBy(accounts.runInLockedTransaction(
-                            "a", accounts.incrementBalance("a").then(Mono.fromSupplier(() -> locks.revoke(account))))::block)
+            assertThatThrownBy(
+                            accounts.runInLockedTransaction(
+                                            "a",
+                                            accounts.incrementBalance("a")
+                                                    .then(Mono.fromSupplier(() -> locks.revoke(account))))::block)
                     .isInstanceOf(LeaseLostException.class);
         }
         assertThat(database.balance("a")).isEqualTo(1);

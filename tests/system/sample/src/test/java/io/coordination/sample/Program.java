@@ -33,7 +33,8 @@ public record Program(String name, List<String> executableNames) {
     }
 
     private Optional<String> configuredPath() {
-        return Optional.ofNullable(System.getProperty(name)).or(() -> Optional.ofNullable(System.getenv(environmentVariable())));
+        return Optional.ofNullable(System.getProperty(name))
+                .or(() -> Optional.ofNullable(System.getenv(environmentVariable())));
     }
 
     private Stream<Path> candidatesOnPath() {
@@ -45,8 +46,9 @@ public record Program(String name, List<String> executableNames) {
     private String missingMessage() {
         return configuredPath()
                 .map(path -> "The path " + path + ", which is configured for " + name + ", is not an executable.")
-                .orElseGet(() -> "None of " + executableNames + " is on the PATH. Install " + name
-                        + ", or set its path with -D" + name + "=... or the environment variable " + environmentVariable() + ".");
+                .orElseGet(() ->
+                        "None of " + executableNames + " is on the PATH. Install " + name + ", or set its path with -D"
+                                + name + "=... or the environment variable " + environmentVariable() + ".");
     }
 
     private String environmentVariable() {

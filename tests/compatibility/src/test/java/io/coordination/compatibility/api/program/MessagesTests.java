@@ -232,7 +232,8 @@ class MessagesTests {
     void publisherIsNotifiedOfFailures() {
         assertThatExceptionOfType(MessageRefusedException.class)
                 .isThrownBy(() -> sender.publish("seats", "early", NO_WAIT))
-                .satisfies(exception -> assertThat(exception.reason()).isEqualTo(MessageRefusedException.Reason.NOT_JOINED));
+                .satisfies(exception ->
+                        assertThat(exception.reason()).isEqualTo(MessageRefusedException.Reason.NOT_JOINED));
         receiver.subscribe(Subscriber.of("seats", String.class, message -> {
             throw new IllegalStateException("not yet");
         }));
@@ -248,7 +249,8 @@ class MessagesTests {
                 .havingCause()
                 .isInstanceOfSatisfying(
                         NotConfirmedException.class,
-                        notConfirmed -> assertThat(notConfirmed.message().sender()).isEqualTo(Cluster.ONE));
+                        notConfirmed ->
+                                assertThat(notConfirmed.message().sender()).isEqualTo(Cluster.ONE));
     }
 
     @Test

@@ -50,7 +50,8 @@ class OtherInstanceTests {
         for (Resource seat : List.of(SEAT, Resource.named("seat"))) {
             assertThatExceptionOfType(LeaseLostException.class)
                     .isThrownBy(() -> locks.run(seat, lease -> {
-                        HeldLock revokedLock = seat.equals(SEAT) ? other.takesAway("seat", "A-12") : other.takesAway("seat");
+                        HeldLock revokedLock =
+                                seat.equals(SEAT) ? other.takesAway("seat", "A-12") : other.takesAway("seat");
                         assertThat(revokedLock.token()).isGreaterThan(lease.token());
                     }));
         }

@@ -27,7 +27,8 @@ class StompTests {
     private final SystemTimeSource timeSource = new SystemTimeSource();
     private final List<String> rejectedConnections = new CopyOnWriteArrayList<>();
 
-    private PeerChannel startChannel(String node, Map<String, URI> members, StompTransport transport, SystemScheduler scheduler) {
+    private PeerChannel startChannel(
+            String node, Map<String, URI> members, StompTransport transport, SystemScheduler scheduler) {
         PeerChannel channel = new PeerChannelBuilder(new ProcessId(node, 1), transport, timeSource, scheduler)
                 .members(members)
                 .secret(SECRET)

@@ -15,7 +15,8 @@ public final class AutomaticTables {
 
     public static void create(DataSource dataSource) {
         var properties = new MapConfigurationPropertySource(Map.of("jdbc.initialize-schema", "always"));
-        CoordinationProperties.Jdbc jdbc = new Binder(properties).bindOrCreate("jdbc", CoordinationProperties.Jdbc.class);
+        CoordinationProperties.Jdbc jdbc =
+                new Binder(properties).bindOrCreate("jdbc", CoordinationProperties.Jdbc.class);
         for (TableInitializer.Table table : TableInitializer.Table.values()) {
             boolean unused = new TableInitializer(table, jdbc, dataSource, () -> {}).initializeDatabase();
         }

@@ -108,7 +108,8 @@ final class Buyers implements AutoCloseable {
 
     @Override
     public String toString() {
-        return soldCount + " sold, " + (outcomes.size() - soldCount.get()) + " refused, " + unansweredCount + " without a response";
+        return soldCount + " sold, " + (outcomes.size() - soldCount.get()) + " refused, " + unansweredCount
+                + " without a response";
     }
 
     /** Stops the buyers, and waits for their pending requests. */

@@ -81,7 +81,8 @@ class EveningTests {
         buyers = new Buyers(
                 processes,
                 () -> seats.get(Math.min(
-                        SEAT_COUNT - 1, buyers.soldCount() + ThreadLocalRandom.current().nextInt(CONTESTED_SEATS))));
+                        SEAT_COUNT - 1,
+                        buyers.soldCount() + ThreadLocalRandom.current().nextInt(CONTESTED_SEATS))));
         try (Buyers activeBuyers = buyers) {
             activeBuyers.start();
             awaitSales("at first");
@@ -132,7 +133,8 @@ class EveningTests {
         // On a busy machine, a purchase may time out before it reaches the crash
         Awaitility.await("box-b crashes")
                 .atMost(Duration.ofMinutes(2))
-                .until(() -> !processes.get("box-b").isAlive() || buyers.buy("box-b", seat, "CRASH_AFTER_CHARGE", "crash"));
+                .until(() ->
+                        !processes.get("box-b").isAlive() || buyers.buy("box-b", seat, "CRASH_AFTER_CHARGE", "crash"));
         Awaitility.await("box-c sells the seat")
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> buyers.buy("box-c", seat, "NONE", "crash"));

@@ -76,7 +76,7 @@ class ThreeInstancesTests {
 
         lockManager("box-a").run(Resource.of("seat", Long.toString(seat)), held -> {
             purchaseStatus.completeAsync(() -> buy("box-b", seat));
-            await().atMost(Duration.ofMinutes(1)).until(() -> waiting("box-b", seat) == 1);
+            await().atMost(Duration.ofMinutes(1)).until(() -> countWaiters("box-b", seat) == 1);
             assertThat(shows.find(show.id()).orElseThrow().tickets()).isZero();
         });
 
@@ -97,7 +97,7 @@ class ThreeInstancesTests {
                 .getStatus();
     }
 
-    private int waiting(String nodeId, long seat) {
+    private int countWaiters(String nodeId, long seat) {
         return endpointRows(nodeId, "waiting", seat)
                 .mapToInt(row -> row.path("waiting").asInt())
                 .sum();

@@ -88,7 +88,9 @@ class SeatNewsTests {
     void reservationArrivesBeforeItsOutcome() {
         Map<String, List<String>> onBoxA = purchases("box-a");
 
-        assertThat(onBoxA.values()).contains(SOLD, ROLLED_BACK_CHANGES).isSubsetOf(SOLD, ROLLED_BACK_CHANGES, RECALLED_CHANGES);
+        assertThat(onBoxA.values())
+                .contains(SOLD, ROLLED_BACK_CHANGES)
+                .isSubsetOf(SOLD, ROLLED_BACK_CHANGES, RECALLED_CHANGES);
         assertThat(onBoxA.keySet().stream().filter(purchase -> SOLD.equals(onBoxA.get(purchase))))
                 .containsExactlyInAnyOrderElementsOf(successfulPurchaseIds);
         assertThat(purchases("box-b")).isEqualTo(onBoxA);

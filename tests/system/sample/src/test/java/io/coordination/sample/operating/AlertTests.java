@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class AlertTests {
 
-    private static final Path TEST_CASES_FILE = DeploymentFiles.FOLDER.resolve("prometheus/coordination.rules.test.yml");
+    private static final Path TEST_CASES_FILE =
+            DeploymentFiles.FOLDER.resolve("prometheus/coordination.rules.test.yml");
 
     /** The YAML file has the input series and the expected alerts. */
     @Test
@@ -22,7 +23,9 @@ class AlertTests {
     void eachAlertHasATestCase() {
         String cases = DeploymentFiles.read(TEST_CASES_FILE);
 
-        assertThat(alertNames()).isNotEmpty().allSatisfy(name -> assertThat(cases).contains("alertname=\"" + name + "\""));
+        assertThat(alertNames())
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(cases).contains("alertname=\"" + name + "\""));
     }
 
     @Test

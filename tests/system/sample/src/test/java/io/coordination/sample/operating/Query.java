@@ -28,7 +28,8 @@ record Query(String text, List<Selector> selectors, Set<String> labels) {
                 .map(match -> Selector.of(match.group(1), match.group(2)))
                 .toList();
         Set<String> labels = new TreeSet<>();
-        BY_CLAUSE.matcher(text)
+        BY_CLAUSE
+                .matcher(text)
                 .results()
                 .forEach(match -> labels.addAll(List.of(match.group(1).split(", *"))));
         templates.forEach(

@@ -52,7 +52,8 @@ class OrderRepositoryTests {
     }
 
     /** Changes the order's state on the given instance. The future completes with whether the transition succeeded. */
-    private CompletableFuture<Boolean> transitionAsync(String nodeId, Order order, OrderState to, CyclicBarrier barrier) {
+    private CompletableFuture<Boolean> transitionAsync(
+            String nodeId, Order order, OrderState to, CyclicBarrier barrier) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {

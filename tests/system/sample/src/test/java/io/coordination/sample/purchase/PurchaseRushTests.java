@@ -89,7 +89,12 @@ class PurchaseRushTests {
     }
 
     private HttpStatusCode buy(String nodeId, String request) {
-        return cluster.http(nodeId).post().uri(request).exchange().returnResult().getStatus();
+        return cluster.http(nodeId)
+                .post()
+                .uri(request)
+                .exchange()
+                .returnResult()
+                .getStatus();
     }
 
     private void awaitAllOperations() {

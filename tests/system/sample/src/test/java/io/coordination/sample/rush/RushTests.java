@@ -33,9 +33,9 @@ class RushTests {
 
     @Test
     void withoutALockSeatsAreSoldTwice() {
-        RushResult result = rush("locked=false&buyers=64&seats=40");
+        RushResult result = runRush("locked=false&buyers=64&seats=40");
         for (int i = 1; i < MAX_RUSHES && result.seatsSoldTwice() == 0; i++) {
-            result = rush("locked=false&buyers=64&seats=40");
+            result = runRush("locked=false&buyers=64&seats=40");
         }
 
         assertThat(result.seatsSoldTwice()).isPositive();
@@ -45,7 +45,7 @@ class RushTests {
 
     @Test
     void withTheLockEverySeatIsSoldExactlyOnce() {
-        RushResult result = rush("locked=true&buyers=64&seats=40");
+        RushResult result = runRush("locked=true&buyers=64&seats=40");
 
         assertThat(result.seatsSoldTwice()).isZero();
         assertThat(result.seatsSold()).isEqualTo(40);
@@ -59,7 +59,7 @@ class RushTests {
 
     @Test
     void singleBuyerGetsEverySeat() {
-        RushResult result = rush("locked=true&buyers=1&seats=3");
+        RushResult result = runRush("locked=true&buyers=1&seats=3");
 
         assertThat(result.tickets()).isEqualTo(3);
         assertThat(result.buyersServed()).isOne();
@@ -69,7 +69,7 @@ class RushTests {
     /** Uses no lock, because with the lock the fastest instance could sell all seats. */
     @Test
     void buyersAreSpreadOverAllInstances() {
-        RushResult result = rush("locked=false&buyers=64&seats=40");
+        RushResult result = runRush("locked=false&buyers=64&seats=40");
 
         assertThat(result.soldBy()).containsOnlyKeys("box-a", "box-b", "box-c");
         assertThat(result.soldBy().values()).allSatisfy(sold -> assertThat(sold).isPositive());
@@ -78,8 +78,8 @@ class RushTests {
     @ParameterizedTest
     @ValueSource(strings = {"box-a", "box-b"})
     void everyInstanceListsLatestResultFirst(String nodeId) {
-        rush("locked=true&buyers=2&seats=1");
-        RushResult result = rush("locked=true&buyers=2&seats=2");
+        runRush("locked=true&buyers=2&seats=1");
+        RushResult result = runRush("locked=true&buyers=2&seats=2");
 
         var board = cluster.http(nodeId)
                 .get()
@@ -122,7 +122,7 @@ class RushTests {
         http.post().uri("/api/rush?" + query).exchange().expectStatus().isBadRequest();
     }
 
-    private RushResult rush(String query) {
+    private RushResult runRush(String query) {
         return http.post()
                 .uri("/api/rush?" + query)
                 .exchange()

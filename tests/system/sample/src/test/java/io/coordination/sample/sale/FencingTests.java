@@ -34,7 +34,8 @@ class FencingTests {
         var show = shows.create("Late night", 1);
         long seat = show.seats().get(0).id();
         var newerToken = new FencingToken(Long.MAX_VALUE);
-        transaction.executeWithoutResult(status -> fencingGuard.check(Resource.of("seat", Long.toString(seat)), newerToken));
+        transaction.executeWithoutResult(
+                status -> fencingGuard.check(Resource.of("seat", Long.toString(seat)), newerToken));
 
         http.post()
                 .uri("/api/seats/{id}/purchase?buyer=ada", seat)

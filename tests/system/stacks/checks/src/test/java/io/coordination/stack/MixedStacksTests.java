@@ -47,7 +47,7 @@ class MixedStacksTests {
     private static void start(Stack stack, String registry) throws IOException {
         SHOPS.add(new Instance(
                 stack.toString(),
-                stack.runtime(),
+                stack.runtimeClassPath(),
                 "shop.ShopApplication",
                 List.of(
                         "coordination.node-id=" + stack,
@@ -75,13 +75,13 @@ class MixedStacksTests {
 
     @Test
     void eachStackHasItsOwnLibraries() {
-        assertThat(Stack.OLDEST.runtime().toString())
+        assertThat(Stack.OLDEST.runtimeClassPath().toString())
                 .contains("spring-boot-3.5.", "spring-integration-core-6.", "shedlock-core-6.", "jackson-databind-2.")
                 .doesNotContain("jackson-databind-3.");
-        assertThat(Stack.JACKSON2.runtime().toString())
+        assertThat(Stack.JACKSON2.runtimeClassPath().toString())
                 .contains("spring-boot-4.0.", "jackson-databind-2.")
                 .doesNotContain("jackson-databind-3.");
-        assertThat(Stack.NEWEST.runtime().toString())
+        assertThat(Stack.NEWEST.runtimeClassPath().toString())
                 .contains("spring-boot-4.2.", "spring-integration-core-7.", "shedlock-core-7.", "jackson-databind-3.")
                 .doesNotContain("jackson-databind-2.");
     }

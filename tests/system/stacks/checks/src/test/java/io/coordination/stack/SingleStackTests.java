@@ -18,14 +18,14 @@ class SingleStackTests {
     @ParameterizedTest
     @EnumSource(names = {"OLDEST", "JACKSON2", "NEWEST"})
     void testKitWorks(Stack stack) throws Exception {
-        try (Instance tests = new Instance("kit-" + stack, stack.test(), "shop.ShopWithTestKit", List.of())) {
+        try (Instance tests = new Instance("kit-" + stack, stack.testClassPath(), "shop.ShopWithTestKit", List.of())) {
             assertThat(tests.awaitExit()).contains("2 tests passed");
         }
     }
 
     @Test
     void unsupportedSpringBootIsRejectedWithoutStackTrace() throws Exception {
-        try (Instance instance = startSmallApplication("unsupported", Stack.UNSUPPORTED.runtime().stream())) {
+        try (Instance instance = startSmallApplication("unsupported", Stack.UNSUPPORTED.runtimeClassPath().stream())) {
             assertThat(instance.awaitExit())
                     .containsOnlyOnce("needs Spring Boot 3.5 to 4.2, but this application runs on 3.4.")
                     .doesNotContain("\tat ");
@@ -35,10 +35,10 @@ class SingleStackTests {
     @Test
     void springBoot3UsesItsOwnMapperDespiteJackson3() throws Exception {
         Stream<Path> jackson3 =
-                Stack.NEWEST.runtime().stream().filter(jar -> hasNamePrefix(jar, "jackson-(core|databind)-3"));
+                Stack.NEWEST.runtimeClassPath().stream().filter(jar -> hasNamePrefix(jar, "jackson-(core|databind)-3"));
 
         try (Instance instance =
-                startSmallApplication("both", Stream.concat(Stack.OLDEST.runtime().stream(), jackson3))) {
+                startSmallApplication("both", Stream.concat(Stack.OLDEST.runtimeClassPath().stream(), jackson3))) {
             instance.awaitStart();
 
             assertThat(instance.get("/payload")).isEqualTo("{\"row_number\":7}");
@@ -76,12 +76,12 @@ class SingleStackTests {
     }
 
     private static Instance startSmallApplication(String name, Stream<Path> classPath) throws IOException {
-        Stream<Path> h2 = Stack.NEWEST.test().stream().filter(jar -> hasNamePrefix(jar, "h2-"));
+        Stream<Path> h2 = Stack.NEWEST.testClassPath().stream().filter(jar -> hasNamePrefix(jar, "h2-"));
         return new Instance(name, Stream.concat(classPath, h2).toList(), "small.SmallApplication", List.of());
     }
 
     private static Stream<Path> classPathWithout(Stack stack, String jars) {
-        return stack.runtime().stream().filter(jar -> !hasNamePrefix(jar, jars));
+        return stack.runtimeClassPath().stream().filter(jar -> !hasNamePrefix(jar, jars));
     }
 
     private static boolean hasNamePrefix(Path jar, String prefixPattern) {

@@ -30,13 +30,13 @@ enum Stack {
     }
 
     /** The class path of the application. */
-    List<Path> runtime() {
+    List<Path> runtimeClassPath() {
         return Stream.concat(Stream.of(OLDEST.target("classes")), libraries("runtime"))
                 .toList();
     }
 
     /** The class path of the application's tests. */
-    List<Path> test() {
+    List<Path> testClassPath() {
         return Stream.concat(Stream.of(OLDEST.target("test-classes"), OLDEST.target("classes")), libraries("test"))
                 .toList();
     }
@@ -51,7 +51,9 @@ enum Stack {
                             .strip()
                             .split(File.pathSeparator))
                     .map(Path::of)
-                    .map(library -> Files.isDirectory(library) ? JARS_BY_DIRECTORY.computeIfAbsent(library, Stack::packJar) : library);
+                    .map(library -> Files.isDirectory(library)
+                            ? JARS_BY_DIRECTORY.computeIfAbsent(library, Stack::packJar)
+                            : library);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -139,10 +139,11 @@ class InstanceDiscoveryTests {
         receiverWakeUps.subscribe(resource -> receivedMessages.add(resource.name()));
         firstInstance.start();
         secondInstance.start();
-        Contact contact =
-                new Contact(SECOND_PROCESS, List.of(InMemoryNetwork.address("two")), Secret.of("a secret for tests only"));
+        Contact contact = new Contact(
+                SECOND_PROCESS, List.of(InMemoryNetwork.address("two")), Secret.of("a secret for tests only"));
         firstInstance.discovered(List.of(new Contact(contact.process(), contact.addresses(), contact.secret())));
-        secondInstance.discovered(List.of(new Contact(FIRST_PROCESS, List.of(InMemoryNetwork.address("one")), contact.secret())));
+        secondInstance.discovered(
+                List.of(new Contact(FIRST_PROCESS, List.of(InMemoryNetwork.address("one")), contact.secret())));
         time.advance(Duration.ofSeconds(5));
 
         firstInstance.send("two", Lane.DATA, NEWS, Body.of("sold".getBytes(UTF_8)));

@@ -95,8 +95,8 @@ class LocksTests {
     @Test
     void sideBySideProviderAcquiresBothLocks() {
         LockProvider legacyProvider = configuration -> Optional.of(() -> {});
-        var sideBySide =
-                (LockProvider) new SideBySide(() -> locks).postProcessAfterInitialization(legacyProvider, "lockProvider");
+        var sideBySide = (LockProvider)
+                new SideBySide(() -> locks).postProcessAfterInitialization(legacyProvider, "lockProvider");
 
         SimpleLock lock = sideBySide.lock(invoicesLockConfiguration()).orElseThrow();
 

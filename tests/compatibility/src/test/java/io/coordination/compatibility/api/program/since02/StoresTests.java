@@ -94,7 +94,8 @@ class StoresTests {
         PolledLeaseStore.Look freeLockQuery = jdbcStore::free;
 
         try (SystemScheduler scheduler = new SystemScheduler(time);
-                PolledLeaseStore polled = new PolledLeaseStore(jdbcStore, freeLockQuery, wakeUps, "poll", time, scheduler);
+                PolledLeaseStore polled =
+                        new PolledLeaseStore(jdbcStore, freeLockQuery, wakeUps, "poll", time, scheduler);
                 ThreadedLeaseStore threaded = new ThreadedLeaseStore(polled, "rows", TIMEOUT, time, scheduler)) {
             BlockingLeaseStore store = polled;
             store.acquire(request(1));
@@ -119,7 +120,8 @@ class StoresTests {
     void guardAndInboxUseTransactionsDataSource() throws Exception {
         FenceTable fenceTable = new FenceTable(FenceTable.DEFAULT_NAME, "shop");
         JdbcFencingGuard guard = new JdbcFencingGuard(List.of(database), fenceTable);
-        Inbox inbox = new JdbcInbox(List.of(database), transactionManager, "shop-a", new InboxTable(InboxTable.DEFAULT_NAME));
+        Inbox inbox =
+                new JdbcInbox(List.of(database), transactionManager, "shop-a", new InboxTable(InboxTable.DEFAULT_NAME));
 
         ProcessId durableSender = new ProcessId("shop-b", 1L << 62);
 

@@ -103,7 +103,8 @@ class TransactionsTests {
                             refused ->
                                     assertThat(refused.reason()).isEqualTo(MessageRefusedException.Reason.ROLLED_BACK));
             awaitWithTimeout().until(() -> keptDeadLetters.letters().size() == 1);
-            assertThat(keptDeadLetters.giveAgain(keptDeadLetters.letters().get(0))).succeedsWithin(TIMEOUT);
+            assertThat(keptDeadLetters.giveAgain(keptDeadLetters.letters().get(0)))
+                    .succeedsWithin(TIMEOUT);
             assertThat(log).containsExactly("A-13", "A-13");
             assertThat(messages.tryPublish("news", "closed")).isTrue();
             assertThat(messages.finish()).succeedsWithin(TIMEOUT);

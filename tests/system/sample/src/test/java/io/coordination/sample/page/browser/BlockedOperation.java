@@ -13,8 +13,9 @@ final class BlockedOperation implements AutoCloseable {
     private final List<OperationHandle<?>> handles;
 
     BlockedOperation(AtomicOperationExecutor executor) {
-        Operation<String> blocking =
-                Operation.ofAsync("purchase", context -> completion).withKey("held").withTimeout(null);
+        Operation<String> blocking = Operation.ofAsync("purchase", context -> completion)
+                .withKey("held")
+                .withTimeout(null);
         handles = List.of(executor.submit(blocking), executor.submit(blocking));
     }
 

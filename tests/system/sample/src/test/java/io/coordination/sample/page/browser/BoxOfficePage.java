@@ -151,9 +151,10 @@ final class BoxOfficePage {
     byte[] screenshot() {
         List<Long> viewport = script(
                 "const { scrollWidth, scrollHeight } = document.documentElement; return [scrollWidth, scrollHeight]");
-        Map<String, Object> clip = Map.of("x", 0, "y", 0, "width", viewport.get(0), "height", viewport.get(1), "scale", 1);
-        Map<String, Object> response =
-                executeCdpCommand("Page.captureScreenshot", Map.of("format", "png", "captureBeyondViewport", true, "clip", clip));
+        Map<String, Object> clip =
+                Map.of("x", 0, "y", 0, "width", viewport.get(0), "height", viewport.get(1), "scale", 1);
+        Map<String, Object> response = executeCdpCommand(
+                "Page.captureScreenshot", Map.of("format", "png", "captureBeyondViewport", true, "clip", clip));
         return Base64.getDecoder().decode((String) response.get("data"));
     }
 

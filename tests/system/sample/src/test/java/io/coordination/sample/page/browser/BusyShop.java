@@ -92,9 +92,10 @@ final class BusyShop implements AutoCloseable {
     /** Makes the second instance hold the order's lock until the shop is closed, while the other two wait for it. */
     void holdOrderLock(String order) {
         inBackground(() -> charge(2, order));
-        awaitPage().until(() -> locks(2).status(Resource.of("order", order))
-                .map(LockStatus::held)
-                .isPresent());
+        awaitPage()
+                .until(() -> locks(2).status(Resource.of("order", order))
+                        .map(LockStatus::held)
+                        .isPresent());
         List.of(1, 3).forEach(number -> inBackground(() -> charge(number, order)));
     }
 

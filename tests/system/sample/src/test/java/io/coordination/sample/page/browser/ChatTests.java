@@ -175,7 +175,9 @@ class ChatTests {
         }
         assertThat(receivedFrames("frame.headers.team + frame.body + frame.headers['content-type']"))
                 .containsExactly(
-                        "", "", String.join(",", Collections.nCopies(RUNNING_INSTANCES.size(), "red[1]application/json")));
+                        "",
+                        "",
+                        String.join(",", Collections.nCopies(RUNNING_INSTANCES.size(), "red[1]application/json")));
     }
 
     @Test
@@ -183,8 +185,10 @@ class ChatTests {
         openWindows("/topic/sizes", Map.of());
         List<Integer> sizes =
                 IntStream.range(0, 200).mapToObj(i -> i == 100 ? 200_000 : i).toList();
-        sizes.forEach(size ->
-                RUNNING_INSTANCES.get(0).getBean(SimpMessagingTemplate.class).convertAndSend("/topic/sizes", new byte[size]));
+        sizes.forEach(size -> RUNNING_INSTANCES
+                .get(0)
+                .getBean(SimpMessagingTemplate.class)
+                .convertAndSend("/topic/sizes", new byte[size]));
         assertThat(receivedFrames("frame.binaryBody.length"))
                 .containsOnly(sizes.stream().map(String::valueOf).collect(Collectors.joining(",")));
     }
@@ -203,7 +207,8 @@ class ChatTests {
     }
 
     private static double countForwardedFrames(String destination) {
-        var sent = RUNNING_INSTANCES.get(0)
+        var sent = RUNNING_INSTANCES
+                .get(0)
                 .getBean(MeterRegistry.class)
                 .find("coordination.websocket.frames")
                 .tag("outcome", "sent")
@@ -221,7 +226,11 @@ class ChatTests {
         awaitDelivery();
         SimpUserRegistry users = RUNNING_INSTANCES.get(0).getBean(SimpUserRegistry.class);
         eventually().until(() -> users.findSubscriptions(subscription -> true).size() == 6);
-        RUNNING_INSTANCES.get(0).getBean(SimpMessagingTemplate.class).convertAndSendToUser("ada", "/queue/notes", "back");
-        eventually().untilAsserted(() -> assertThat(receivedFrames("frame.body")).containsExactly("back", "back", ""));
+        RUNNING_INSTANCES
+                .get(0)
+                .getBean(SimpMessagingTemplate.class)
+                .convertAndSendToUser("ada", "/queue/notes", "back");
+        eventually()
+                .untilAsserted(() -> assertThat(receivedFrames("frame.body")).containsExactly("back", "back", ""));
     }
 }

@@ -84,7 +84,8 @@ class DashboardScreenshots {
         for (String scheme : List.of("light", "dark")) {
             for (int width : List.of(1366, 390)) {
                 page.emulateScreen(width, 800, scheme);
-                page.emulateScreen(width, ((Number) page.script("return document.body.scrollHeight")).intValue(), scheme);
+                page.emulateScreen(
+                        width, ((Number) page.script("return document.body.scrollHeight")).intValue(), scheme);
                 page.saveScreenshot("page-" + width + "-" + scheme);
             }
         }

@@ -111,10 +111,11 @@ class IncidentTests {
 
     private List<Future<?>> holdOrderLock(String order) {
         charge("web-2", order, bankResponse);
-        awaitPage().until(() -> locks("web-2")
-                .status(Resource.of("order", order))
-                .map(LockStatus::held)
-                .isPresent());
+        awaitPage()
+                .until(() -> locks("web-2")
+                        .status(Resource.of("order", order))
+                        .map(LockStatus::held)
+                        .isPresent());
         return Stream.of("web-1", "web-1", "web-3")
                 .<Future<?>>map(node -> charge(node, order, CompletableFuture.completedFuture(null)))
                 .toList();
@@ -186,7 +187,9 @@ class IncidentTests {
             page.clickAndConfirm("problems");
             page.awaitText("verdict", remainingProblems);
         }
-        awaitPage().untilAsserted(() -> assertThat(Payments.COMPLETED_ACTIONS).containsExactly("booked 17", "booked 17", "booked 17"));
+        awaitPage()
+                .untilAsserted(() ->
+                        assertThat(Payments.COMPLETED_ACTIONS).containsExactly("booked 17", "booked 17", "booked 17"));
     }
 
     @Test
@@ -207,7 +210,9 @@ class IncidentTests {
                 Payments.BANK_IS_DOWN.set(false);
                 page.awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses 2");
                 page.clickAndConfirm("problems");
-                awaitPage().untilAsserted(() -> assertThat(Payments.COMPLETED_ACTIONS).containsExactly("paid 2"));
+                awaitPage()
+                        .untilAsserted(
+                                () -> assertThat(Payments.COMPLETED_ACTIONS).containsExactly("paid 2"));
                 page.awaitText("verdict", "No problems");
             }
             messages.publish("refunds", "3");

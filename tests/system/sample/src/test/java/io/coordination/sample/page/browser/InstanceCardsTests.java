@@ -24,8 +24,8 @@ class InstanceCardsTests {
     @Test
     void threeInstancesAreUp(BoxOfficePage page) {
         page.eventually()
-                .untilAsserted(() ->
-                        assertThat(instanceStates(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c up"));
+                .untilAsserted(() -> assertThat(instanceStates(page))
+                        .containsExactly("box-a up, serves this page", "box-b up", "box-c up"));
     }
 
     @Test

@@ -132,7 +132,9 @@ class KeyboardTests {
     /** Tabs through the page, checks that each focus indicator is visible, and returns the stops. */
     private static List<String> tabStops(BoxOfficePage page) {
         List<String> tabStops = new ArrayList<>();
-        for (TabStop stop = pressTab(page); !stop.selector().equals("body") && tabStops.size() < 50; stop = pressTab(page)) {
+        for (TabStop stop = pressTab(page);
+                !stop.selector().equals("body") && tabStops.size() < 50;
+                stop = pressTab(page)) {
             assertThat(stop.contrast())
                     .as("focus contrast of " + stop.selector())
                     .isGreaterThanOrEqualTo(MIN_FOCUS_CONTRAST);
@@ -145,7 +147,8 @@ class KeyboardTests {
         page.press(Keys.TAB);
         return new TabStop(
                 page.focusedSelector(),
-                page.<Number>runWithScriptFile("colors.js", "return focusContrast()").doubleValue());
+                page.<Number>runWithScriptFile("colors.js", "return focusContrast()")
+                        .doubleValue());
     }
 
     private record TabStop(String selector, double contrast) {}

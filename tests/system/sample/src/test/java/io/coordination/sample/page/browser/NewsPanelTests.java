@@ -59,7 +59,8 @@ class NewsPanelTests {
         buy("box-b", 64, "NONE");
 
         String soldSeatSelector = "#seat-" + new BoxOfficeApi(http).eveningSeatId(64) + "[data-status=SOLD]";
-        page.eventually().untilAsserted(() -> assertThat(page.count(soldSeatSelector)).isEqualTo(1));
+        page.eventually()
+                .untilAsserted(() -> assertThat(page.count(soldSeatSelector)).isEqualTo(1));
     }
 
     private void buy(String nodeId, int seatIndex, String fault) {

@@ -43,7 +43,8 @@ class PhoneTests {
     void everyControlCanBeTapped(BoxOfficePage page) {
         page.viewport(360, 740);
 
-        assertThat(page.<List<String>>runWithScriptFile("reach.js", "return untappable()")).isEmpty();
+        assertThat(page.<List<String>>runWithScriptFile("reach.js", "return untappable()"))
+                .isEmpty();
         page.enter("#buyers", "8");
         page.enter("#seats", "6");
         page.click("#with-lock .action");

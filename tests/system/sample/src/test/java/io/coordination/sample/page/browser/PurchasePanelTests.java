@@ -59,7 +59,8 @@ class PurchasePanelTests {
                             "response " + page.text("#choice"));
             assertThat(page.text("#timeline-news")).isEqualTo("2 steps undone: 45 € refunded, seat free again.");
             assertThat(page.count(seatSelector(41) + "[data-status=FREE]")).isEqualTo(1);
-            assertThat(tableRows(page, "#recent")).anyMatch(row -> row.matches("purchase failed .* issue, charge, reserve"));
+            assertThat(tableRows(page, "#recent"))
+                    .anyMatch(row -> row.matches("purchase failed .* issue, charge, reserve"));
             assertThat(page.text("#revenue")).isEqualTo(expectedRevenueText());
         });
         page.expectFailedRequests("/purchase?");
@@ -94,8 +95,8 @@ class PurchasePanelTests {
                                 "undone seat free again"));
         next.join();
         page.eventually()
-                .untilAsserted(() ->
-                        assertThat(page.count(seatSelector(42) + "[data-status=SOLD]")).isEqualTo(1));
+                .untilAsserted(() -> assertThat(page.count(seatSelector(42) + "[data-status=SOLD]"))
+                        .isEqualTo(1));
         page.expectFailedRequests("/purchase?");
     }
 

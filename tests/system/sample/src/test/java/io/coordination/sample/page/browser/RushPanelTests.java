@@ -30,7 +30,7 @@ class RushPanelTests {
 
     @Test
     void showsResultOfRushWithoutLock(BoxOfficePage page) {
-        JsonNode result = rush(page, "#without-lock");
+        JsonNode result = runRush(page, "#without-lock");
 
         assertThat(result.path("kind").asString()).isEqualTo("WITHOUT_LOCK");
         assertShown(page, "#without-lock", result);
@@ -38,7 +38,7 @@ class RushPanelTests {
 
     @Test
     void rushWithLockSellsNoSeatTwice(BoxOfficePage page) {
-        JsonNode result = rush(page, "#with-lock");
+        JsonNode result = runRush(page, "#with-lock");
 
         assertThat(result.path("kind").asString()).isEqualTo("WITH_LOCK");
         assertShown(page, "#with-lock", result);
@@ -46,8 +46,8 @@ class RushPanelTests {
         assertThat(page.text("#with-lock .verdict p")).contains("24 tickets for 24 seats: none oversold.");
         assertThat(page.count("#with-lock .house .seat[data-status=SOLD]")).isEqualTo(24);
         page.eventually()
-                .untilAsserted(() ->
-                        assertThat(page.descriptionList("#meters")).containsEntry("acquisitions", formatCount(api.acquisitions())));
+                .untilAsserted(() -> assertThat(page.descriptionList("#meters"))
+                        .containsEntry("acquisitions", formatCount(api.acquisitions())));
     }
 
     @Test
@@ -88,17 +88,18 @@ class RushPanelTests {
         // A rush started by another client makes the page redraw the result panel
         api.post("/api/rush?locked=true&buyers=2&seats=3");
         page.eventually()
-                .untilAsserted(() -> assertThat(page.descriptionList("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
+                .untilAsserted(() ->
+                        assertThat(page.descriptionList("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
 
         assertThat(page.text("#with-lock .problem")).contains("\"rush\" was not acquired");
         page.expectFailedRequests("/api/rush?");
 
-        rush(page, "#without-lock");
+        runRush(page, "#without-lock");
 
         assertThat(page.text("#with-lock .problem")).isEmpty();
     }
 
-    private JsonNode rush(BoxOfficePage page, String panelSelector) {
+    private JsonNode runRush(BoxOfficePage page, String panelSelector) {
         page.enter("#buyers", "40");
         page.enter("#seats", "24");
         page.click(panelSelector + " .action");

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A table of the goals and the measured values. A goal is judged by the median of the rounds. */
-public final class Goals {
+public final class GoalTable {
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    public Goals addUpperBound(String description, double goal, Spread measured) {
+    public GoalTable addUpperBound(String description, double goal, Spread measured) {
         return add(description, "≤ " + Spread.formatNumber(goal), measured, measured.median() <= goal);
     }
 
-    public Goals addLowerBound(String description, double goal, Spread measured) {
+    public GoalTable addLowerBound(String description, double goal, Spread measured) {
         return add(description, "≥ " + Spread.formatNumber(goal), measured, measured.median() >= goal);
     }
 
@@ -20,7 +20,7 @@ public final class Goals {
         page.addTable("Goals", List.of("", "goal", "measured", ""), rows);
     }
 
-    private Goals add(String description, String goal, Spread measured, boolean isMet) {
+    private GoalTable add(String description, String goal, Spread measured, boolean isMet) {
         rows.add(List.of(description, goal, measured.format(), isMet ? "met" : "missed"));
         return this;
     }

@@ -6,23 +6,23 @@ import io.coordination.lock.LeaseState;
 import org.jspecify.annotations.Nullable;
 
 /** Checks whether a lease was lost. */
-final class LostLease {
+final class LostLeases {
 
-    private LostLease() {}
+    private LostLeases() {}
 
     /**
      * Throws a {@link LeaseLostException} if the lease was lost. Does nothing for a lease that the annotated method
      * itself has released.
      */
     static void throwIfLost(Lease lease) {
-        LeaseLostException lost = exceptionOf(lease);
+        LeaseLostException lost = findLossException(lease);
         if (lost != null) {
             throw lost;
         }
     }
 
     /** Returns the exception that describes the loss, or null if the lease was not lost. */
-    static @Nullable LeaseLostException exceptionOf(Lease lease) {
+    static @Nullable LeaseLostException findLossException(Lease lease) {
         if (lease.state() != LeaseState.LOST) {
             return null;
         }

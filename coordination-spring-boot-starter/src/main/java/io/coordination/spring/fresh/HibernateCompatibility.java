@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /** Encapsulates the calls that differ between Hibernate 6.6 (Spring Boot 3.5) and Hibernate 7. */
-final class HibernateVersions {
+final class HibernateCompatibility {
 
     /** Hibernate 7 requires Jakarta Persistence 3.2, which added this type. */
     private static final boolean IS_HIBERNATE_6 =
-            !ClassUtils.isPresent("jakarta.persistence.FindOption", HibernateVersions.class.getClassLoader());
+            !ClassUtils.isPresent("jakarta.persistence.FindOption", HibernateCompatibility.class.getClassLoader());
 
-    private HibernateVersions() {}
+    private HibernateCompatibility() {}
 
     /** Returns the entities in the order of the ids, with null for a missing row. Does not read the second-level cache. */
     @SuppressWarnings("removal") // The deprecated method is called only on Hibernate 6

@@ -15,13 +15,13 @@ import org.springframework.util.ClassUtils;
  * Reads the settings with which a HikariCP pool opens its connections. This is a separate class because HikariCP is
  * optional.
  */
-final class HikariRecipe {
+final class HikariSettingsReader {
 
     /** Credentials providers exist since HikariCP 7. */
-    private static final boolean CREDENTIALS_PROVIDER_PRESENT =
-            ClassUtils.isPresent("com.zaxxer.hikari.HikariCredentialsProvider", HikariRecipe.class.getClassLoader());
+    private static final boolean CREDENTIALS_PROVIDER_PRESENT = ClassUtils.isPresent(
+            "com.zaxxer.hikari.HikariCredentialsProvider", HikariSettingsReader.class.getClassLoader());
 
-    private HikariRecipe() {}
+    private HikariSettingsReader() {}
 
     /** Returns null for a pool that gets its connections through JNDI. */
     static @Nullable ConnectionSettings of(DataSource dataSource) {
@@ -67,6 +67,8 @@ final class HikariRecipe {
         }
         boolean overridesCredentials =
                 ClassUtils.getMethod(config.getClass(), "getCredentials").getDeclaringClass() != HikariConfig.class;
-        return overridesCredentials ? config.getCredentials() : Credentials.of(config.getUsername(), config.getPassword());
+        return overridesCredentials
+                ? config.getCredentials()
+                : Credentials.of(config.getUsername(), config.getPassword());
     }
 }
