@@ -68,9 +68,11 @@ final class WaitGraph {
         return wait instanceof Wait.OnTurn onTurn ? onTurn.turn() : queue.holder(((Wait.OnKey) wait).key());
     }
 
-    private void visit(@Nullable Turn turn, Turn predecessor) {
-        if (turn != null && turn.state != Turn.State.FINISHED && predecessors.putIfAbsent(turn, predecessor) == null) {
-            pending.push(turn);
+    private void visit(@Nullable Turn target, Turn predecessor) {
+        if (target != null
+                && target.state != Turn.State.FINISHED
+                && predecessors.putIfAbsent(target, predecessor) == null) {
+            pending.push(target);
         }
     }
 

@@ -123,10 +123,7 @@ final class Applications implements AutoCloseable {
         assertThat(events()).containsExactlyInAnyOrder("holds", "refused");
     }
 
-    /**
-     * Waits until each given instance has added the given number of rows to a table with the columns {@code id} and
-     * {@code node}.
-     */
+    /** Waits until each given instance has added this many rows to a table with the columns "id" and "node". */
     void awaitRows(String table, int rows, String... nodes) {
         long lastId = queryLong("select coalesce(max(id), 0) from " + table);
         for (String node : nodes) {
