@@ -108,7 +108,7 @@ final class DurableMessages extends CommittedMessages {
             } else {
                 // Another instance considered this instance dead, or this instance is closing
                 workers.execute(() -> message.stage()
-                        .completeExceptionally(message.toPublishFailure(new IllegalStateException("not claimed"))));
+                        .completeExceptionally(message.toPublishFailure(new IllegalStateException("The message is not claimed by this instance."))));
             }
         }
         pendingCount.addAndGet(ready.size());

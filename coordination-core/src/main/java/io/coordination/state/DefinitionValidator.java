@@ -32,14 +32,13 @@ final class DefinitionValidator {
         }
         declared.forEach((state, transitions) -> {
             if (endStates.contains(state) && !transitions.isEmpty()) {
-                problems.add(state + " is an end state, but " + transitions.size()
-                        + " transitions begin there. Remove them, or do not declare it as an end state.");
+                problems.add(state + " is an end state, but has outgoing transitions. Remove them, or do not declare it as an end state.");
             }
         });
         Set<S> reachableStates = initial == null ? allTransitions.keySet() : reachableStates(initial, allTransitions);
         allTransitions.forEach((state, transitions) -> {
             if (hasNoExit(transitions) && !endStates.isEmpty() && !endStates.contains(state)) {
-                problems.add(state + " is never left, and is not one of the end states " + endStates
+                problems.add(state + " has no outgoing transition, and is not one of the end states " + endStates
                         + ". Declare it as an end state, or add a transition from it.");
             }
             reportShadowedTransitions(state, transitions, problems);

@@ -240,7 +240,7 @@ public final class OtherInstance {
         Resource expected = Resource.of(name, key.toString());
         Set<Resource> held = leaseStore.heldByApplication();
         if (held.stream().noneMatch(Permits.matcher(expected))) {
-            throw new AssertionError("Expected the application to have the lock " + expected + " now, but it has "
+            throw new AssertionError("Expected the application to hold the lock " + expected + " now, but it holds "
                     + LockRecorder.describe(held) + ".");
         }
     }

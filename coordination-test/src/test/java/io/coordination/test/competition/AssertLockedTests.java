@@ -131,7 +131,7 @@ class AssertLockedTests {
     void failureNamesTheLocksCurrentlyHeld() throws Exception {
         assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12))
                 .isInstanceOf(AssertionError.class)
-                .hasMessage("Expected the application to have the lock \"seat\" [12] now, but it has none.");
+                .hasMessage("Expected the application to hold the lock \"seat\" [12] now, but it holds none.");
         locks.run(
                 Resource.of("seat", "13"),
                 lease -> assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12))

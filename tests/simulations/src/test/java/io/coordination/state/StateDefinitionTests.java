@@ -75,8 +75,8 @@ class StateDefinitionTests {
                         InvalidDefinitionException.class,
                         invalid -> assertThat(invalid.problems()).hasSize(4))
                 .hasMessageContaining("The state definition \"order\" is invalid")
-                .hasMessageContaining("ISSUED is an end state, but 1 transitions begin there")
-                .hasMessageContaining("PAID is never left")
+                .hasMessageContaining("ISSUED is an end state, but has outgoing transitions")
+                .hasMessageContaining("PAID has no outgoing transition")
                 .hasMessageContaining("from RESERVED, the transition to ISSUED is never taken")
                 .hasMessageContaining("LOST is never reached from RESERVED");
         assertThatThrownBy(() -> StateDefinition.<Order, Event>named("order")
