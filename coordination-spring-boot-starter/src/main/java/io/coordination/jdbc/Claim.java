@@ -4,7 +4,7 @@ package io.coordination.jdbc;
  * The column values with which a lock request, identified by its ticket, claims a row of the lock table.
  *
  * @param owner the ticket in string form
- * @param ticket the ticket's timestamp, in microseconds
+ * @param ticket the timestamp of the ticket, which determines the request's position among the waiters, in microseconds
  * @param lease the lease duration, in microseconds
  */
 record Claim(String id, String name, String key, String owner, long ticket, String thread, long lease) {

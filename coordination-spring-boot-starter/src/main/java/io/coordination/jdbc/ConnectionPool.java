@@ -59,7 +59,10 @@ final class ConnectionPool implements AutoCloseable {
     private final AtomicBoolean isCleanupScheduled = new AtomicBoolean();
     private volatile boolean isClosed;
 
-    /** @param idleTimeout an unused connection is closed after one to two times this duration */
+    /**
+     * @param idleTimeout an unused connection is closed after it has been idle for between this duration and twice this
+     *     duration
+     */
     ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout) {
         this.opener = opener;
         this.idleTimeout = idleTimeout.toNanos();

@@ -81,8 +81,8 @@ final class DurableTables {
     }
 
     /**
-     * Returns the id of a listener's cursor on one instance or, if the node id is empty, the id of the listener name
-     * itself.
+     * Returns the id of a listener's cursor on one instance. An empty node id yields the id of the listener across all
+     * instances.
      */
     String id(ListenerName listener, String node) {
         return id(listener.topic(), listener.name(), node);

@@ -33,8 +33,8 @@ public final class EndedTransactions implements TransactionExecutionListener {
     }
 
     /**
-     * Marks the connection already before the commit, because no application code runs between this callback and the
-     * commit.
+     * Marks the connection before the commit. This is safe because no application code runs between this callback and
+     * the commit.
      */
     @Override
     public void beforeCommit(TransactionExecution transaction) {
