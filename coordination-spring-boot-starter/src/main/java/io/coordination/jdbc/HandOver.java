@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The new state of a lock with waiters after the ticket of its holder or of its next waiter is released. Follows the
- * same rules as {@code release.lua}.
+ * The new state of a lock with waiters after the ticket of its holder or of its next waiter is released. A ticket
+ * identifies one request for the lock. Follows the same rules as {@code release.lua}.
  *
  * @param previousRow the row as it was read; it is updated only if it is still unchanged
  * @param releasedByHolder whether the released ticket holds the lease

@@ -118,7 +118,7 @@ public final class InboxCleanup {
                 } else if (row.number() != use.number() || senders.contains(row.sender())) {
                     renew(table, use);
                 } else if (otherNodeIds.contains(row.receiver())) {
-                    // That instance may be running an older release. If not, it deletes its own rows for terminated
+                    // The receiver may be running an older release. Otherwise, it deletes its own rows for terminated
                     // processes
                     if (use.kind() == Kind.STORE) {
                         renew(table, use);

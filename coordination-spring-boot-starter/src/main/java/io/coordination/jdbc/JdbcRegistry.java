@@ -26,8 +26,8 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
     private final RegistrationReader reader;
 
     /**
-     * The row ids of this cluster start with this prefix followed by a 5, which sorts between 0 and 9 in every
-     * collation.
+     * The row ids of this cluster start with this prefix followed by the digit 5, so that a range query from 0 to 9
+     * finds them in every collation.
      */
     private final String idPrefix;
 
@@ -97,7 +97,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
     public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
         String id = reservationRowId(nodeId);
         long micros = Sql.toMicros(lifetime);
-        // If two instances insert the row concurrently, the statements of the second are retried
+        // If two instances insert the row concurrently, the second insert fails and these statements are retried
         return runner.run(jdbc -> {
             String now = Dialect.of(jdbc).now();
             jdbc.update(
