@@ -112,7 +112,7 @@ public final class CoordinationAutoConfiguration {
         SingletonSupplier<TaskDecorator> decorator = SingletonSupplier.of(
                 () -> new CompositeTaskDecorator(decorators.orderedStream().toList()));
         LockManagerBuilder builder = new LockManagerBuilder()
-                // The voter derives its tokens from the same clock
+                // With the peers store, this instance's voter derives its fencing tokens from the same clock
                 .process(localInstance.id())
                 .clock(localInstance.clock())
                 .timeSource(localInstance.time())

@@ -25,8 +25,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration for the page that shows all instances. It applies only if the application exposes the page's
- * endpoint.
+ * Auto-configuration for the status page that shows all instances. It applies only if the application exposes the
+ * page's endpoint.
  */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, CoordinationEndpointAutoConfiguration.class})
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
