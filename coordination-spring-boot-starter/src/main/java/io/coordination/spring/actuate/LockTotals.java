@@ -5,7 +5,7 @@ import io.coordination.lock.LockStatus;
 import java.util.List;
 
 /**
- * Counts over all locks of this instance.
+ * The totals across all locks of this instance.
  *
  * @param atRisk the number of held leases whose last renewal failed
  */

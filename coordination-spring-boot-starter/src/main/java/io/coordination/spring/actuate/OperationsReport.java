@@ -95,7 +95,7 @@ public record OperationsReport(
      * An operation that has ended.
      *
      * @param waited the time from submission to the start, or to the end if the operation never started
-     * @param ran the time from the start to the end of the body
+     * @param ran the execution time of the body
      * @param failure absent if the operation succeeded
      * @param rollbacks the first {@value #MAX_ROLLBACKS} rollbacks
      * @param within the id of the enclosing operation; absent if the operation was not nested

@@ -22,8 +22,8 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Creates jobs for scheduled methods that have ShedLock's annotation and get their lock from a
- * {@link CoordinationLockProvider}.
+ * Finds the scheduled methods that have ShedLock's annotation and get their lock from a
+ * {@link CoordinationLockProvider}, and creates a job for each.
  */
 public final class ShedLockJobs implements JobFinder {
 

@@ -79,7 +79,10 @@ final class SideBySideRegistry extends LeaseLockRegistry {
         }
     }
 
-    /** The lease has no time to live, because the previous registry may renew its lock automatically. */
+    /**
+     * A pair of locks that are acquired and released together. The lease has no time to live, because the previous
+     * registry may renew its lock automatically.
+     */
     private record CompositeLock(TimedLock lease, Lock previous) implements TimedLock {
         @Override
         public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
