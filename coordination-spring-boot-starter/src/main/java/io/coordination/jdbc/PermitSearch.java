@@ -84,7 +84,7 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
             }
         });
         if (!rejected.isEmpty()) {
-            // The rejected tickets have joined a queue, so withdraw them
+            // The tickets of the rejected requests are now queued for these permits, so withdraw them
             protocol.release(jdbc, rejected, wakeUps);
         }
     }

@@ -63,7 +63,7 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     /**
      * Returns the primary key of the row for the given strings. The key is a digest, because the strings may be too
      * long for an index, and some databases ignore case, accents or trailing spaces when comparing. The strings
-     * themselves are stored in informational columns.
+     * themselves are stored in informational columns, which exist only for people who inspect the table.
      */
     String id(List<String> parts) {
         return digest(withApplicationPrefix(application, parts));

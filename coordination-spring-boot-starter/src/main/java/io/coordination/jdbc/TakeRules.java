@@ -6,12 +6,13 @@ package io.coordination.jdbc;
  *
  * <ul>
  *   <li>The current holder extends its lease and keeps its fencing token.
- *   <li>A free lock is granted to the caller, unless it is reserved for an earlier ticket and has been free for less
- *       than {@link LeaseRow#RESERVATION_MICROS}.
+ *   <li>A free lock is granted to the caller, unless it is reserved for an earlier
+ *       {@linkplain io.coordination.lock.Ticket ticket} and has been free for less than
+ *       {@link LeaseRow#RESERVATION_MICROS}.
  *   <li>A rejected caller becomes the next in line if there is no other waiter. Otherwise the row records that there is
  *       a {@linkplain WaiterRows queue}.
  *   <li>If the next waiter has missed its reservation, other waiters may have terminated too. The row then marks the
- *       queue as untrusted.
+ *       queue as unreliable.
  * </ul>
  *
  * @param columnSuffix the application-specific suffix for the column list of an insert

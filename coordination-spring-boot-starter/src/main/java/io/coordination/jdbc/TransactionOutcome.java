@@ -14,8 +14,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class TransactionOutcome implements TransactionSynchronization {
 
     /**
-     * The order of the latest listener that was added in first position. Decremented for each such listener, because
-     * Spring calls synchronizations with a lower order first.
+     * The order value of the listener that {@link #addListenerFirst} added most recently. Decremented for each new
+     * listener, because Spring calls synchronizations with a lower order first.
      */
     private static final AtomicInteger LAST_ORDER = new AtomicInteger();
 

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * Stores the queues of locks that more than one instance is waiting for. Each waiting ticket has a row in the lock
- * table, so that applications need no schema migration. The row has a zero-length lease and an id that cannot collide
- * with the id of a lock. A queue only determines which waiter is woken on release; the lock's own row determines the
- * holder.
+ * Stores the queues of locks that more than one instance is waiting for. Each waiting {@link Ticket} has a row in the
+ * lock table, so that applications need no schema migration. The row has a zero-length lease and an id that cannot
+ * collide with the id of a lock. A queue only determines which waiter is woken on release; the lock's own row
+ * determines the holder.
  */
 record WaiterRows(LockRows rows) {
 
