@@ -71,7 +71,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
         return scripts;
     }
 
-    /** {@return those of the given locks that are currently free} */
+    /** {@return the given locks that are currently free} */
     public List<Resource> free(List<Resource> awaited) {
         return scripts.available(awaited);
     }

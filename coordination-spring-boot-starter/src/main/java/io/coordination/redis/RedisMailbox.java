@@ -12,7 +12,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Transports packets over Redis channels, one for each instance. The mailbox listens while the application is running.
+ * Transports packets over Redis channels, with one channel for each instance. The mailbox listens while the application
+ * is running.
  */
 public final class RedisMailbox implements Mailbox, SmartLifecycle {
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");

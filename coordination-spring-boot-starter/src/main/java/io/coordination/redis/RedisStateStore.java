@@ -112,8 +112,8 @@ public final class RedisStateStore implements SharedStateStore {
     }
 
     /**
-     * An evicted state must not start over from its initial value: a paid order, for example, would become unpaid
-     * again.
+     * Throws an exception if the state may have been evicted. An evicted state must not start over from its initial
+     * value: a paid order, for example, would become unpaid again.
      */
     private void failIfPossiblyEvicted(String machine, String key) {
         Eviction eviction = Eviction.of(redis);

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
  */
 final class DatabaseCalls {
 
-    /** Must be shorter than the page's action timeout. */
+    /** Must be shorter than the dashboard's action timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private final boolean hideData;

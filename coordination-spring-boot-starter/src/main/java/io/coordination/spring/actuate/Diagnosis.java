@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
- * Finds the current problems of this instance, for both the health indicator and the page. It reads only in-memory
+ * Finds the current problems of this instance, for both the health indicator and the dashboard. It reads only in-memory
  * state, so it also works while the store is unavailable. Thread-safe.
  *
  * @param leaderTimeout how long a group may have no leader before this is reported as a problem

@@ -25,7 +25,11 @@ final class JobsQuery {
      */
     private static final int HISTORIES_REFRESHED_PER_CALL = 16;
 
-    /** @param readIn the sequence number of the call that read the history */
+    /**
+     * A job with its cached history.
+     *
+     * @param callNumber the sequence number of the call that read the history
+     */
     record Job(JobStatus status, List<RunRow> history, long readIn) {}
 
     private final ScheduledJobs jobs;
@@ -68,8 +72,8 @@ final class JobsQuery {
     }
 
     /**
-     * Returns whether the job may have run since it was cached. The next run of a running job is ignored, because it
-     * advances with the clock.
+     * Returns whether the job may have run since it was cached. The next run time of a running job is ignored, because
+     * it advances with the clock.
      */
     private boolean mayHaveRun(JobStatus status) {
         Job cached = cache.get(status.name());

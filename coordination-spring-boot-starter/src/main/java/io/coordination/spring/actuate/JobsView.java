@@ -65,8 +65,8 @@ public final class JobsView {
     }
 
     /**
-     * Uses the local status during a store outage, because an earlier reading would not show that the job has become
-     * overdue.
+     * Uses the local status during a store outage, because an earlier query result would not show that the job has
+     * become overdue.
      */
     private Optional<JobRow> row(String name, SharedQuery.Reading<Map<String, JobsQuery.Job>> reading) {
         JobsQuery.Job job = reading.value().get(name);
