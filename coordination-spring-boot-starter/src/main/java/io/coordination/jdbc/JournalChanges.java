@@ -15,12 +15,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Updates and deletes journal rows, always by id. */
+/** Updates and deletes rows in the journal of durable operations, always by id. */
 record JournalChanges(JournalTables tables, Duration retention) {
 
     private static final int CHUNK_SIZE = 1_000;
 
-    /** A compare-and-set on a root step. */
+    /** A compare-and-set on the progress of a root step. */
     record Replacement(String rootId, Progress expected, Progress next) {}
 
     static <T> List<List<T>> partition(List<T> items) {
@@ -45,7 +45,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
         });
     }
 
-    /** Applies the replacements, and returns a function that reports whether each was applied. */
+    /** Applies the updates, and returns a function that reports whether each was applied. */
     Function<Replacement, Boolean> replace(List<Replacement> batch) {
         Function<Statements, IdentityHashMap<Replacement, AtomicInteger>> body = statements -> {
             IdentityHashMap<Replacement, AtomicInteger> counts = new IdentityHashMap<>();

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads the journal. */
+/** Queries the journal of durable operations. */
 record JournalQueries(JournalTables tables) {
 
     private static final String OPEN_CONDITION = "scope_id = ? and state in ('OPEN', 'UNKNOWN')";
