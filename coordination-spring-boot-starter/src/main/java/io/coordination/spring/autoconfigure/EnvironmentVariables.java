@@ -100,8 +100,8 @@ final class EnvironmentVariables {
                     .filter(variable -> !isExplicit(variable))
                     .map(variable -> parse(section, variable))
                     .filter(Objects::nonNull)
-                    // The first variable of an entry determines its key, and releases 0.1 and 0.2 read only single-word
-                    // names
+                    // Sort short names first: the first variable of an entry determines its key, and releases 0.1 and
+                    // 0.2 read only single-word names
                     .sorted(Comparator.comparing((ParsedVariable candidate) ->
                                     candidate.words().size())
                             .thenComparing(candidate -> nameOf(candidate.variable())))

@@ -27,8 +27,8 @@ final class InboxSweeper {
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     /**
-     * The interval at which newly used rows are recorded. If a process is killed before it has recorded a row, that row
-     * is never deleted.
+     * The interval at which newly used inbox rows are recorded for later cleanup. If a process is killed before it has
+     * recorded a row, that row is never deleted.
      */
     private static final long RECORD_INTERVAL = Duration.ofSeconds(5).toNanos();
 

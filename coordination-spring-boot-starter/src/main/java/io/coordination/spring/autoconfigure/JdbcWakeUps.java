@@ -22,8 +22,8 @@ record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres, boo
 
     static JdbcWakeUps of(
             @Nullable Channel channel, DataSources dataSources, LockConnections connections, ProcessId self) {
-        // Check this even if there is a channel, because the check also rejects a DataSource that provides no
-        // connection at startup
+        // Check the database type even if there is a channel, because the check also rejects a DataSource that provides
+        // no connection at startup
         boolean mayBePostgres = dataSources.mayBePostgres();
         if (channel != null) {
             return new JdbcWakeUps(SharedWakeUps.over(channel, self), null, mayBePostgres);

@@ -19,8 +19,8 @@ import org.springframework.context.ApplicationEventPublisher;
  * the listeners of {@link LeadershipRevoked} have returned.
  *
  * <p>Spring calls all listeners of an event on one thread, so a slow listener delays the group's later events. In that
- * case, {@link LeadershipRevoked} overtakes the delayed events. It is published a second time in its regular order,
- * because the listeners after the slow one have not yet received {@link LeadershipGranted}.
+ * case, {@link LeadershipRevoked} is published ahead of the delayed events. It is published a second time in its
+ * regular order, because the listeners after the slow one have not yet received {@link LeadershipGranted}.
  */
 final class LeadershipEvents {
 

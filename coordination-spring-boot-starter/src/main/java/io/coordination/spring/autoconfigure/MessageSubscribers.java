@@ -60,8 +60,8 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     /**
-     * Registers an observer so that startup waits until the synchronizer has joined the other instances. They retain no
-     * messages for an instance that they do not know.
+     * Registers an observer so that startup waits until the synchronizer has joined the other instances. Other
+     * instances do not retain messages for an instance that has not joined.
      */
     void observeJoin(SynchronizerBuilder builder) {
         joined = new CompletableFuture<>();

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.StringUtils;
 
 /**
- * The node id, together with the file lock that {@link HostNames} uses to reserve it against other instances on this
- * machine.
+ * The node id, together with the file lock by which {@link HostNames} prevents other instances on this machine from
+ * using it.
  *
  * @param lock the file lock, or null if the node id is not reserved on this machine
  */
