@@ -11,9 +11,9 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Marks the application as not ready while its vote does not count yet or while it is not linked to a majority, so that
- * a rolling update waits before stopping the next instance. The wait for links is bounded, because other instances may
- * start only after this one is ready. Does not override an application that declares itself not ready.
+ * Marks the application as not ready until this instance can vote on locks and is linked to a majority of the voters,
+ * so that a rolling update waits before stopping the next instance. The wait for links is bounded, because other
+ * instances may start only after this one is ready. Does not override an application that declares itself not ready.
  */
 final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 

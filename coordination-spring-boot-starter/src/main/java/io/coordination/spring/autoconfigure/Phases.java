@@ -29,18 +29,18 @@ final class Phases {
      * operation, acquire locks and publish messages.
      */
     static final int ELECTION = OPERATIONS - 128;
-    /** Connections are closed while messages can still notify the other instances. */
+    /** Tracked client connections are closed while messaging can still notify the other instances. */
     static final int CONNECTIONS_END = OPERATIONS - 255;
     /** Messaging stops before the locks, because message handlers may acquire locks. */
     static final int MESSAGES = OPERATIONS - 256;
     /**
-     * Connections subscribe before messaging starts, which is when the synchronizer delivers earlier messages from
-     * other instances.
+     * Connection tracking subscribes before messaging starts, because the synchronizer then delivers earlier messages
+     * from other instances.
      */
     static final int CONNECTIONS_START = OPERATIONS - 257;
     /**
-     * Frame delivery stops late, because the components of all higher phases may send frames to browsers. It stops
-     * before the locks, because the short store timeout starts when the locks stop.
+     * The delivery of STOMP frames stops late, because the components of all higher phases may send frames to browsers.
+     * It stops before the locks, because the short store timeout starts when the locks stop.
      */
     static final int FRAMES = OPERATIONS - 384;
     /**

@@ -17,7 +17,7 @@ final class PropertyNames {
     private PropertyNames() {}
 
     /**
-     * Returns the property that shares the most characters with {@code unknown} in the same order and has the fewest
+     * Returns the property name that is most similar to {@code unknown}, preferring a long common subsequence and few
      * extra characters.
      */
     static String closestMatch(ConfigurationPropertyName unknown) {

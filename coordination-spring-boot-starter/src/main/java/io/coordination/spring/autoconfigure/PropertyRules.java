@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.validation.Errors;
 
 /**
- * Validates all property values. Each value is passed individually to the core type that consumes it, so that each rule
- * is defined only once and every invalid property is reported.
+ * Validates all property values. Each value is applied individually to a sample object of the core type that consumes
+ * it, so that each rule is defined only once and every invalid property is reported.
  */
 record PropertyRules(CoordinationProperties properties, Errors errors) {
 

@@ -113,7 +113,7 @@ final class R2dbcDatabase {
         }
         ConnectionFactoryOptions options = optionsCapable.getOptions();
         Map<String, Object> byName = new HashMap<>();
-        // The filter of the copy method is the only way to iterate over all options
+        // The options cannot be iterated directly, so collect them through the filter of Builder.from()
         Object unused = ConnectionFactoryOptions.builder().from(options, option -> {
             byName.put(option.name(), options.getRequiredValue(option));
             return false;

@@ -21,7 +21,8 @@ import java.util.function.Predicate;
 final class ShutdownAwaiter implements AutoCloseable {
 
     /**
-     * The total timeout for all store calls. Closing the store and unresponsive links may take another three seconds.
+     * The total timeout for all store calls. Closing the store, and closing links that do not respond, may take another
+     * three seconds.
      */
     private static final long STORE_TIMEOUT_MILLIS = 1_500;
 
