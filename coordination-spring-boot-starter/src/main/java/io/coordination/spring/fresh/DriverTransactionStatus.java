@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Asks the JDBC driver whether a transaction has begun on the server, which the server reports with every response.
- * JDBC has no API for this, so each driver needs its own accessor.
+ * Reads from the JDBC driver whether a transaction has begun on the server, which reports this status with every
+ * response. JDBC has no API for this, so each driver needs its own accessor.
  */
 enum DriverTransactionStatus {
     POSTGRESQL(

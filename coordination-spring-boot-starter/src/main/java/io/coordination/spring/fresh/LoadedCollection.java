@@ -25,7 +25,7 @@ final class LoadedCollection {
     private final CollectionPersister persister;
     private final boolean isChanged;
 
-    /** Null unless the elements in the database differ. */
+    /** The elements in the database, or null if they do not differ from the loaded elements. */
     private @Nullable CollectionElements currentElements;
 
     static boolean canBeStale(PersistenceContext context, PersistentCollection<?> collection, Object owner) {

@@ -76,8 +76,8 @@ final class StaleReadWarnings {
 
         @Override
         public void suspend() {
-            // The lease of an annotated method outlives the method, so it does not show which code is suspending the
-            // transaction
+            // The lease of an annotated method outlives the method, so the lease state cannot show whether that method
+            // is suspending the transaction
             hasOwnTransaction = hasOwnTransaction
                     || (key.method().isProxied() ? key.method().equals(LockingMethod.current()) : isHeld(lease));
         }

@@ -10,8 +10,8 @@ import reactor.core.publisher.FluxOperator;
 import reactor.core.publisher.Mono;
 
 /**
- * Tracks the Mono or Flux of a scheduled method. Spring calls such a method once and subscribes on each tick. Loaded
- * only if Reactor is present.
+ * Tracks the Mono or Flux of a scheduled method. Spring calls such a method once and subscribes on each tick (scheduled
+ * execution). Loaded only if Reactor is present.
  */
 final class JobPublishers {
 

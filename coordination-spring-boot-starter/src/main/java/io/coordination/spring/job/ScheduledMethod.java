@@ -46,7 +46,10 @@ public record ScheduledMethod(Object target, Method method) {
                 || AnnotatedElementUtils.hasAnnotation(targetClass(), Async.class);
     }
 
-    /** {@return whether Spring subscribes to the method's result on each tick instead of calling the method} */
+    /**
+     * {@return whether Spring subscribes to the method's result for each scheduled execution instead of calling the
+     * method}
+     */
     public boolean isReactive() {
         return KotlinDetector.isSuspendingFunction(method)
                 || Set.of("reactor.core.publisher.Mono", "reactor.core.publisher.Flux", "kotlinx.coroutines.flow.Flow")
