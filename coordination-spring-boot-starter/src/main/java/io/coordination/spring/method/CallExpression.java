@@ -25,7 +25,8 @@ import org.springframework.util.ObjectUtils;
  * An expression that is evaluated for each call of a method. Its values are treated as data and never parsed as
  * expressions.
  *
- * @param reads the properties and methods that it reads, as far as can be determined from the declared types
+ * @param reads the properties and methods that the expression reads, as far as can be determined from the declared
+ *     types
  */
 record CallExpression(
         ExpressionText source,

@@ -22,7 +22,8 @@ final class CommitCheck implements BeanPostProcessor {
     private final List<DurableOperations> journals = new CopyOnWriteArrayList<>();
 
     /**
-     * Not a bean, because Spring Boot would register it a second time, and the application may define its own listener.
+     * The listener is not a bean, because Spring Boot would register it a second time, and the application may define
+     * its own listener.
      */
     private final TransactionExecutionListener listener = new TransactionExecutionListener() {
         @Override

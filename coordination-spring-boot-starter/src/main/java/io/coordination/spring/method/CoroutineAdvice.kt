@@ -16,7 +16,7 @@ import org.aopalliance.intercept.MethodInvocation
 import reactor.util.context.Context
 
 /**
- * Applies the annotations of a method to one call or one collection of a Flow, in the same order as
+ * Applies the annotations of a method to one call, or each time a Flow is collected, in the same order as
  * [AnnotatedMethod.call].
  *
  * @param work calls the method in a context that contains its leases

@@ -69,7 +69,7 @@ internal object CoroutineCall {
         return (values as Flow<Any>).asFlux()
     }
 
-    /** Returns a Flow that applies the annotations separately to each collection. */
+    /** Returns a Flow that applies the annotations each time it is collected. */
     private fun createAdvisedFlow(
         annotated: AnnotatedMethod,
         call: MethodInvocation,

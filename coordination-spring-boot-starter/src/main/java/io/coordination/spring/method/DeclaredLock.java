@@ -59,8 +59,8 @@ record DeclaredLock(
                 .map(MergedAnnotation::synthesize)
                 .distinct()
                 .toList();
-        // Spring prefers an inherited direct annotation to a composed one. Instances of all releases must choose the
-        // same lock.
+        // Spring prefers an inherited direct annotation to a composed one. Keep that rule, so that instances running
+        // different versions choose the same lock.
         WithLock preferred =
                 nearest.size() == 1 ? AnnotatedElementUtils.findMergedAnnotation(method, WithLock.class) : null;
         return preferred == null ? nearest : List.of(preferred);

@@ -43,8 +43,8 @@ final class DefaultNames {
     }
 
     /**
-     * Adds a problem if one bean would prevent the other from running, and logs a warning if it would only make the
-     * other wait.
+     * Reports a problem if two beans share a default name and one could prevent the other from running. Only logs a
+     * warning if one would merely wait for the other.
      */
     void check(AnnotatedMethod annotated, Method method, String beanName, String location, List<String> problems) {
         LockedMethod lock = annotated.lock();

@@ -29,10 +29,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
 /**
- * A method with {@code @Scheduled} and {@code @SchedulerLock}. A call from the scheduler claims its tick before it
- * acquires the lock. A direct call only acquires the lock.
+ * A method with {@code @Scheduled} and {@code @SchedulerLock}. A call from the scheduler claims its tick (the scheduled
+ * execution time) before it acquires the lock. A direct call only acquires the lock.
  *
- * @param lock the lock declared by {@code @SchedulerLock}, which is one of the locks of {@code locked}
+ * @param lock the lock declared by {@code @SchedulerLock}, which is one of the locks of {@code lockedMethod}
  */
 record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, ScheduledCalls calls) {
 

@@ -71,7 +71,7 @@ public record LockSettings(
                 firstNonNull(permits, fallback.permits));
     }
 
-    // Retry settings from this source take precedence over the wait from a more general source
+    // Retry settings from this source take precedence over waitAtMost from a more general source
     private boolean definesWait() {
         return waitAtMost != null || retryInterval != null || maxRetries != null;
     }
