@@ -15,7 +15,7 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Runs a job that returns a Mono or Flux. A subscription made by the scheduler carries the scheduled call in its
- * context, and claims the tick before it acquires the lock.
+ * context, and claims the {@linkplain JobTick tick} (one scheduled execution) before it acquires the lock.
  */
 record ReactiveJob(JobMethod job, MethodCall inner) implements MethodCall {
 

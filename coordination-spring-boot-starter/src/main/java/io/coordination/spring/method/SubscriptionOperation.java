@@ -187,8 +187,8 @@ final class SubscriptionOperation {
     }
 
     /**
-     * Temporarily opens the frames of the enclosing leases, so that the operation re-enters them instead of waiting for
-     * itself.
+     * Temporarily binds the enclosing leases to this thread, so that the operation re-enters them instead of
+     * deadlocking on them.
      */
     private OperationHandle<@Nullable Object> startWithLeases(
             List<Lease> heldLeases, @Nullable OperationContext outerOperation, Operation<@Nullable Object> operation)

@@ -13,8 +13,8 @@ import kotlinx.coroutines.reactor.ReactorContext
 import reactor.util.context.Context
 
 /**
- * A coroutine stores its leases, operation and tick in the Reactor context, so that coroutines and Monos see each
- * other's values.
+ * A coroutine stores its leases, operation and job tick (the scheduled execution) in the Reactor context, so that
+ * coroutines and Monos see each other's values.
  */
 internal suspend fun reactorContext(): Context = currentCoroutineContext()[ReactorContext]?.context ?: Context.empty()
 

@@ -62,8 +62,8 @@ final class TransactionLeases implements TransactionSynchronization {
     }
 
     /**
-     * Unbinds the leases again, because a lock that is acquired after the commit binds them after
-     * {@link #beforeCompletion}.
+     * Unbinds the leases again, because acquiring a lock after the commit rebinds them once {@link #beforeCompletion}
+     * has already run.
      */
     @Override
     public void afterCompletion(int status) {
