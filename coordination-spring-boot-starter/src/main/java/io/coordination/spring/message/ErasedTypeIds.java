@@ -75,7 +75,11 @@ final class ErasedTypeIds extends SerializationContexts {
             return withTypeId(super.findContentValueSerializer(type, property), constructType(type), property);
         }
 
-        /** @param property null if the payload itself is a collection, map or similar container */
+        /**
+         * Wraps the serializer so that it writes a type id, if the declared type is erased.
+         *
+         * @param property null if the payload itself is a collection, map or similar container
+         */
         private ValueSerializer<Object> withTypeId(
                 ValueSerializer<Object> serializer, JavaType type, @Nullable BeanProperty property) {
             TypeSerializer typeSerializer =

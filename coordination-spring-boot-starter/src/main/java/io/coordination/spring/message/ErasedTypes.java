@@ -41,7 +41,10 @@ final class ErasedTypes {
         return type instanceof TypeVariable;
     }
 
-    /** Listeners reject class names. If the id is omitted, they can still read the value as its {@code defaultImpl}. */
+    /**
+     * Returns whether the type id is a class name. Listeners reject class names, but if the id is omitted, they can
+     * still read the value as its {@code defaultImpl}.
+     */
     static boolean isClassName(JsonTypeInfo.Id kind) {
         return kind == JsonTypeInfo.Id.CLASS || kind == JsonTypeInfo.Id.MINIMAL_CLASS;
     }

@@ -89,7 +89,7 @@ final class Jackson2Mapper implements Mapper {
                         BasicPolymorphicTypeValidator.builder().build())
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                // The defaults of Jackson 3
+                // Match the defaults of Jackson 3
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
                 .disable(
@@ -271,7 +271,7 @@ final class Jackson2Mapper implements Mapper {
         }
     }
 
-    /** Jackson's own strategy depends on the default locale. */
+    /** A lower-case naming strategy that, unlike Jackson's own, does not depend on the default locale. */
     private static final class LowerCaseStrategy extends NamingBase {
 
         private static final long serialVersionUID = 1L;

@@ -67,7 +67,10 @@ final class Jackson2Modules {
                         Locale.class, stringDeserializer(text -> Locale.forLanguageTag(text.replace('_', '-'))));
     }
 
-    /** The starter's own records use these two types, and the application may not have the {@code java.time} module. */
+    /**
+     * Supports {@code Instant} and {@code Duration}, which the starter's own records use, because the application may
+     * not have the {@code java.time} module.
+     */
     static Module javaTimeTypes() {
         return new SimpleModule("coordination-times")
                 .addSerializer(Instant.class, ToStringSerializer.instance)

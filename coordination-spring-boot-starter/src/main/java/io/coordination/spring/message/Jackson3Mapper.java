@@ -223,7 +223,7 @@ final class Jackson3Mapper implements Mapper {
         }
     }
 
-    /** Jackson's own strategy depends on the default locale. */
+    /** A lower-case naming strategy that, unlike Jackson's own, does not depend on the default locale. */
     private static final class LowerCaseStrategy extends NamingBase {
 
         private static final long serialVersionUID = 1L;

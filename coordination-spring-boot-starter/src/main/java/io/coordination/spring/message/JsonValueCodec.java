@@ -59,7 +59,10 @@ final class JsonValueCodec implements ValueCodec {
         requireInstantiable(type, new HashSet<>());
     }
 
-    /** Jackson reports that it cannot instantiate a type only when it tries to read a value. */
+    /**
+     * Checks the type by reading an empty object, because Jackson reports that it cannot instantiate a type only when
+     * it tries to read a value.
+     */
     private void requireInstantiable(Type declared, Set<String> seen) {
         ResolvedType type = mapper.resolve(declared);
         if (type.content() != null) {

@@ -40,8 +40,8 @@ internal class AdvisedCoroutine private constructor() :
     override fun restoreThreadContext(context: CoroutineContext, oldState: Unit) = Unit
 
     /**
-     * If the function has already succeeded, inner advice may be committing. In that case, only the Mono signals
-     * completion.
+     * Cancels the running coroutine. If the function has already succeeded, inner advice may be committing; in that
+     * case, only the Mono signals completion.
      */
     private fun propagateCancellation() {
         val cause = cancellation ?: return

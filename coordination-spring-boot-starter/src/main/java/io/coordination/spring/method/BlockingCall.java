@@ -12,8 +12,8 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a method while holding its locks, until it returns or its stage completes. The calling thread blocks while
- * waiting for the locks.
+ * Runs a method while holding its locks, until it returns or its {@code CompletionStage} completes. The calling thread
+ * blocks while waiting for the locks. During the invocation, a {@link LeaseFrame} binds the lease to the thread.
  */
 record BlockingCall(LockedMethod method, RunningTransaction transaction) implements MethodCall {
 

@@ -10,9 +10,10 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a method as an operation, until it returns or its stage completes. The calling thread waits for its turn and
- * then invokes the method. Canceling the operation does not cancel the stage, because the stage would then complete
- * while the work is still running. The method detects cancellation through its {@link OperationContext}.
+ * Runs a method as an operation, until it returns or its {@code CompletionStage} completes. The calling thread waits
+ * until the executor admits the operation, and then invokes the method. Canceling the operation does not cancel the
+ * stage, because the stage would then complete while the work is still running. The method detects cancellation through
+ * its {@link OperationContext}.
  */
 record BlockingOperation(OperationMethod method, RunningTransaction transaction) implements MethodCall {
 
