@@ -35,8 +35,8 @@ final class Bundle extends WireReader {
     }
 
     /**
-     * {@return the index after the last frame that fits into a bundle starting at {@code first}, or {@code first} if
-     * that frame must be sent alone}
+     * {@return the exclusive end index of the frames that fit into a bundle starting at {@code first}, or {@code first}
+     * if that frame must be sent alone}
      */
     static int endIndex(List<Frame> frames, int first) {
         int bytes = 0;

@@ -316,7 +316,7 @@ final class Connection implements SocketLoop.SocketHandler {
         }
     }
 
-    /** Shuts down the output. The remote end sees the end of the stream after reading the remaining data. */
+    /** Shuts down the output. The remote end sees the end of the stream after it has read the remaining data. */
     void shutdownOutput() {
         try {
             socket.shutdownOutput();

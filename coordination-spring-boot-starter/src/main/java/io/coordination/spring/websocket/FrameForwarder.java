@@ -42,7 +42,7 @@ final class FrameForwarder {
     private final SerialQueue queue = new SerialQueue("coordination-browsers");
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /** Keeps the parts of one frame together. */
+    /** Prevents the parts of different frames from being interleaved. */
     private final ReentrantLock multipartLock = new ReentrantLock();
 
     private long largeFrameCount;

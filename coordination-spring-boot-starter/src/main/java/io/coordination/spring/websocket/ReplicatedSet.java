@@ -16,12 +16,11 @@ import java.util.Set;
 
 /**
  * Replicates this process's set of facts to every other process, over a channel that may lose messages. A fact is a
- * short list of strings, called its words, that describes a destination, a session or a subscription. Changes are sent
- * in numbered batches, and a receiver that misses a batch requests all facts again. Performs no I/O itself and is not
- * thread-safe.
+ * short list of strings that describes a destination, a session or a subscription. Changes are sent in numbered
+ * batches, and a receiver that misses a batch requests all facts again. Performs no I/O itself and is not thread-safe.
  */
 final class ReplicatedSet {
-    /** The maximum total number of characters in the words of a fact. */
+    /** The maximum combined length of the strings in a fact. */
     static final int MAX_FACT_LENGTH = 4_096;
 
     static final int MAX_FACTS = 500_000;

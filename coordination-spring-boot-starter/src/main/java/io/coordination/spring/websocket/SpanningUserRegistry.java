@@ -23,7 +23,8 @@ import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
 
 /**
- * A registry of the users of this instance and all other instances. Replaces the application's registry. Thread-safe.
+ * A registry of the users of this instance and all other instances. Replaces the application's registry. Remote
+ * sessions and subscriptions are stored as facts, which are the entries of a {@link ReplicatedSet}. Thread-safe.
  */
 public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplicationListener {
     private record Fact(ProcessId owner, List<String> words) {}

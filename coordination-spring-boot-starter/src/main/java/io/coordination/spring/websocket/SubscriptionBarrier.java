@@ -19,10 +19,7 @@ import org.slf4j.Logger;
 final class SubscriptionBarrier {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
 
-    /**
-     * A destination that every instance announces if it announces its receivers at all. Release 0.2 announces no
-     * receivers.
-     */
+    /** A destination that all instances announce, except those of release 0.2, which announce no receivers. */
     private static final Destination MESSAGES = new Destination("messages");
 
     private final Channel channel;
