@@ -20,7 +20,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
-/** Maps journal values to and from rows. All stored text is ASCII, so it round-trips unchanged on every database. */
+/**
+ * Maps the journal entries of durable operations to and from rows. All stored text is ASCII, so it round-trips
+ * unchanged on every database.
+ */
 final class JournalRows {
 
     static final String STEP_COLUMNS =

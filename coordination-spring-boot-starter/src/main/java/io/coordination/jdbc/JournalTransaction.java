@@ -44,8 +44,8 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     }
 
     /**
-     * With a routing data source, the transaction may run on a tenant's database, where other instances would not find
-     * the operation's end record.
+     * Whether the data source routes connections. If so, the transaction may run on a tenant's database, where other
+     * instances would not find the operation's end record.
      */
     private static boolean isRouted(@Nullable DataSource dataSource) {
         return dataSource instanceof AbstractRoutingDataSource

@@ -63,8 +63,8 @@ final class KnownDataSources {
     }
 
     /**
-     * Returns the pool's name, or null if it is a HikariCP pool with spare capacity, which means that it is waiting for
-     * the database. Avoids the pool's {@code toString()}, which may contain a password.
+     * Returns the name of an exhausted pool. Returns null for a HikariCP pool with spare capacity, because that pool is
+     * only waiting for the database. Avoids the pool's {@code toString()}, which may contain a password.
      */
     static @Nullable String getPoolNameIfExhausted(DataSource pool) {
         PropertyAccessor accessor = new BeanWrapperImpl(pool);

@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  *
  * <ul>
  *   <li>{@code id}: identifies the cluster and the inbox row, and starts with a letter that never occurs in a digest;
- *   <li>{@code receiver}: {@value #RECEIVER}, so that no release mistakes the row for one of its own;
+ *   <li>{@code receiver}: {@value #RECEIVER}, so that no library version mistakes the row for an inbox row;
  *   <li>{@code subscriber}: the id of the inbox row;
  *   <li>{@code sender}: the sender kind, a slash, and the inbox row's number at the time of use;
  *   <li>{@code last_number}: the database time.

@@ -24,9 +24,9 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * Runs the sequence of statements that acquires, renews or releases a batch of leases. If no other instance has
- * waiters, acquiring and releasing each take one statement. Every step is safe to retry. Wake-ups are collected and
- * sent once the connection is free again.
+ * Runs the sequence of statements that acquires, renews or releases a batch of leases. A ticket identifies one
+ * acquisition and its position in the lock's queue. If no other instance has waiters, acquiring and releasing each take
+ * one statement. Every step is safe to retry. Wake-ups are collected and sent once the connection is free again.
  */
 final class LeaseProtocol {
 

@@ -8,15 +8,15 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The database row of a lock.
+ * The database row of a lock. A ticket identifies one acquisition and its position in the lock's queue.
  *
  * @param owner the ticket that holds the lease or held it last; empty if it was released
  * @param thread the name of the owner's thread, for diagnostics
  * @param tokenBase the fencing token base of the latest grant
  * @param remainingMicros microseconds until the lease expires; zero or negative if the lock is free
  * @param next the ticket that is served next; empty if none has been chosen
- * @param waiterState 0 if no other ticket is waiting; otherwise {@link #UNQUEUED_WAITER}, {@link #QUEUE_UNRELIABLE}, or a value of at
- *     least {@link #QUEUED}
+ * @param waiterState 0 if no other ticket is waiting; otherwise {@link #UNQUEUED_WAITER}, {@link #QUEUE_UNRELIABLE}, or
+ *     a value of at least {@link #QUEUED}
  */
 record LeaseRow(
         String id, String owner, String thread, long tokenBase, long remainingMicros, String next, int waiterState) {

@@ -22,7 +22,8 @@ import org.springframework.jdbc.core.JdbcOperations;
 
 /**
  * The SQL statements for lock rows. Each handles any number of rows and is committed separately, so that a paused
- * process never holds a row lock.
+ * process never holds a row lock. Rows refer to holders and waiters by their {@link Ticket}, which identifies one
+ * acquisition.
  */
 final class LockRows {
 

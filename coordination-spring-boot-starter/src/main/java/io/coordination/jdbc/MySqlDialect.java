@@ -113,8 +113,8 @@ record MySqlDialect() implements Dialect {
     }
 
     /**
-     * Only MariaDB executes the SQL comment. MySQL has only a timeout for all idle connections, and our pool closes
-     * those earlier.
+     * Only MariaDB executes the SQL comment. MySQL has no idle transaction timeout, only one for all idle connections;
+     * the starter's pool closes idle connections before that timeout expires.
      */
     @Override
     public String idleTransactionTimeout() {

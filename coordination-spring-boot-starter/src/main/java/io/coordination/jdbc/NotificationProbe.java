@@ -10,11 +10,11 @@ import org.postgresql.PGNotification;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Tests whether notifications reach a connection. They are sent from a second connection while the tested one is idle.
- * A transaction-mode pooler forwards notifications only during a statement, so it cannot pass the test by chance.
+ * Probes whether notifications reach a connection. They are sent from a second connection while the probed one is idle.
+ * A transaction-mode pooler forwards notifications only during a statement, so it cannot pass the probe by chance.
  *
- * <p>The test uses a dedicated channel. Behind such a pooler, a LISTEN remains active on a server connection that other
- * clients reuse, and their drivers would accumulate all notifications of a busy channel.
+ * <p>The probe uses a dedicated channel. Behind such a pooler, a LISTEN remains active on a server connection that
+ * other clients reuse, and their drivers would accumulate all notifications of a busy channel.
  */
 final class NotificationProbe {
     /** Every round must succeed, because a pooler may drop only some notifications. */
@@ -32,14 +32,14 @@ final class NotificationProbe {
     private boolean hasPassed;
     private long testedAt;
 
-    /** @param otherNotificationHandler receives the notifications that arrive on other channels during a test */
+    /** @param otherNotificationHandler receives the notifications that arrive on other channels during a probe */
     NotificationProbe(AutoCommitRunner runner, String address, Consumer<PGNotification> otherNotificationHandler) {
         this.runner = runner;
         this.channel = "coordination_probe_" + address;
         this.otherNotificationHandler = otherNotificationHandler;
     }
 
-    /** Subscribes a new connection to the test channel, and returns whether notifications reach it. */
+    /** Subscribes a new connection to the probe channel, and returns whether notifications reach it. */
     boolean listenAndTest(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("listen " + channel);
@@ -47,13 +47,13 @@ final class NotificationProbe {
         return test(connection);
     }
 
-    /** Tests the same connection again, and returns whether the result differs. */
+    /** Probes the same connection again, and returns whether the result has changed. */
     boolean retest(Connection connection) throws SQLException {
         boolean previous = hasPassed;
         return (previous || System.nanoTime() - testedAt >= RETRY_DELAY_NANOS) && test(connection) != previous;
     }
 
-    /** Whether this notification shows that the last test failed only because the database was slow. */
+    /** Whether this notification shows that the last probe failed only because the database was slow. */
     boolean isLate(PGNotification notification) {
         return !hasPassed && isLatest(notification);
     }

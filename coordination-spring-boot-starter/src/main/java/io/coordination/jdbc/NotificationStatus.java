@@ -8,14 +8,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether PostgreSQL notifications reach this process. Delivery is assumed to work until a test fails. Written
- * by one thread and readable from any thread.
+ * Tracks whether PostgreSQL notifications reach this process. Delivery is assumed to work until a
+ * {@link NotificationProbe} fails. Written by one thread and readable from any thread.
  */
 final class NotificationStatus {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /**
-     * How long to wait for the first test: longer than a failing test takes, and shorter than the handshake timeout.
+     * How long to wait for the first probe: longer than a failing probe takes, and shorter than the handshake timeout.
      */
     private static final long FIRST_TEST_TIMEOUT_SECONDS = 3;
 
@@ -23,7 +23,7 @@ final class NotificationStatus {
     private final Consumer<Boolean> listener;
     private volatile boolean isDelivering = true;
 
-    /** The listener is notified of the result of each test. */
+    /** The listener is notified of the result of each probe. */
     NotificationStatus(Consumer<Boolean> listener) {
         this.listener = listener;
     }
@@ -33,7 +33,7 @@ final class NotificationStatus {
     }
 
     /**
-     * Waits for the first test result. If the database does not respond, the wait times out and later calls return
+     * Waits for the first probe result. If the database does not respond, the wait times out and later calls return
      * immediately.
      */
     void awaitFirstTest() {

@@ -3,7 +3,7 @@ package io.coordination.jdbc;
 import io.coordination.lock.Permit;
 
 /**
- * The SQL parameters of a ticket's search for a permit.
+ * The SQL parameters of a search for a free permit.
  *
  * @param claim the claim for permit zero
  * @param idPrefix the hex-encoded id prefix that {@code TableFormat} computes for the lock name
