@@ -63,7 +63,7 @@ public final class MessageGauges {
         }
     }
 
-    /** Registers the gauge for messages that the matching instances have not handled. */
+    /** Registers the gauge for messages that the matching instances have not handled yet. */
     static Gauge registerBehindGauge(
             Meters meters, CrossInstanceSynchronizer synchronizer, Predicate<String> nodeIdFilter) {
         return meters.gauge(

@@ -13,7 +13,7 @@ import java.util.Set;
  */
 final class NodeTags {
 
-    /** Every instance reports on the others, so an application has up to this many series per instance and gauge. */
+    /** Every instance reports on the others, so each gauge has up to this many time series per instance. */
     static final int MAX_NODES = 32;
 
     private volatile Map<String, String> tagsByNode = Map.of();

@@ -33,7 +33,7 @@ public final class ObservedOperations implements OperationSurroundings {
      *
      * @param registrySupplier queried for each operation; supplies a no-op registry if operations are only timed
      * @param convention null to use the registry's convention or the default
-     * @param times records the durations that none of the registry's handlers record
+     * @param times records the duration of an operation unless an observation handler does
      */
     public ObservedOperations(
             String executorName,

@@ -26,7 +26,8 @@ public interface TurnTimes {
     /**
      * Called at the end of each operation whose body has started.
      *
-     * @param observationContext the context of the operation's observation, in which meter handlers leave a sample
+     * @param observationContext the context of the operation's observation, in which meter handlers store a timer
+     *     sample
      */
     void over(OperationReport report, Observation.ContextView observationContext);
 }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
- * The per-instance gauges for discovered instances and workers. Their names change on every start, so their gauges are
- * removed when they leave.
+ * The per-instance gauges for instances that are not in the member list: discovered instances and workers. Their node
+ * ids change on every start, so their gauges are removed when they leave.
  */
 public final class UnlistedNodeMeters {
 

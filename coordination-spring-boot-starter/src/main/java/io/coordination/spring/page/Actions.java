@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.springframework.context.ApplicationContext;
 
 /**
- * Runs operator actions on this instance.
+ * Runs the actions that an operator requests from the dashboard on this instance.
  *
  * @param token a secret known only to users who can read the page, so that another site cannot forge a request; null if
  *     actions are disabled

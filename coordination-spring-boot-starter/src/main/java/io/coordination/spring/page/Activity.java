@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The activity of one instance over the last 15 minutes. The steps are counted back from the time of the request, so
- * that the steps of different instances line up without comparing clocks.
+ * The activity of one instance over the last 15 minutes, divided into steps of 15 s. The steps are counted back from
+ * the time of the request, so that the steps of different instances line up without comparing clocks.
  *
  * @param steps the steps, newest first; fewer than {@value #STEPS} if the instance started recently
  * @param contended the contended locks, counting only waits that have ended

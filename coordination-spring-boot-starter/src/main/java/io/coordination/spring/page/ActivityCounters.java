@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts events for the page's charts. An uncontended acquisition costs only two additions. Thread-safe and
+ * Counts events for the dashboard's charts. An uncontended acquisition costs only two additions. Thread-safe and
  * non-blocking.
  */
 public final class ActivityCounters implements LockObserver, OperationObserver, MessageObserver {

@@ -98,8 +98,8 @@ public final class ActivitySampler implements SmartLifecycle {
     }
 
     /**
-     * Schedules the next sample. It is taken off the timer thread, which renews leases and must not block on another
-     * component's lock.
+     * Schedules the next sample. Sampling does not run on the timer thread, which renews leases and must not block on
+     * another component's lock.
      */
     private void schedule(Object run, long tickNumber, Duration delay) {
         Scheduler.Scheduled unused =

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows and problems of durable listeners. They are the same on all instances, so only the instance that serves the
- * page reads them.
+ * The dashboard's rows and problems for durable listeners. They are the same on all instances, so only the instance
+ * that serves the page reads them.
  *
  * @param node the node id of this instance, which also runs the actions
  * @param token the action token; null if actions are disabled
