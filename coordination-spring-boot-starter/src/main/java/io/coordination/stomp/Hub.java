@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server side of the transport. It listens on a port and opens a {@link StompPipe}, which is a two-way stream of
- * frames, for each connection that requests a WebSocket upgrade.
+ * The server side of the transport. It listens on a port and opens a {@link StompPipe} (a two-way stream of frames) for
+ * each connection that requests a WebSocket upgrade.
  */
 final class Hub {
 

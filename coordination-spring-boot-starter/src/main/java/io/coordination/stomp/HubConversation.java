@@ -53,8 +53,8 @@ final class HubConversation implements Conversation {
                 subscribe(requireConnected(frame));
                 sendReceipt(frame, listener);
                 if (frame.name("destination").equals(Bundle.DESTINATION)) {
-                    // An empty bundle signals to the client that this server supports bundles (several frames in one
-                    // STOMP frame)
+                    // An empty bundle tells the client that this server supports bundles, which carry several link
+                    // frames in one STOMP frame
                     listener.reply(toBundleFrame(List.of(), StompFrame.EMPTY_BODY));
                 }
             }
