@@ -50,7 +50,7 @@ public enum ConnectionState {
     @Nullable
     ConnectionState nextStateForLinks(List<Member> members, boolean usesDiscovery) {
         boolean allGone = members.stream().allMatch(member -> member.state() == MemberState.GONE);
-        // An instance that runs alone counts as linked, because it has no other instance to link with
+        // With discovery, an instance that runs alone counts as linked, because there is no other instance to link with
         boolean isLinked =
                 members.stream().anyMatch(member -> member.state() == MemberState.UP) || allGone && usesDiscovery;
         ConnectionState stateWithoutLink = allGone ? FAILED : null;

@@ -13,7 +13,10 @@ final class KnownConnections {
     /** The maximum number of connections per instance. */
     static final int MAX_CONNECTIONS = 100;
 
-    /** Reports from additional instances are dropped until one of the known instances has gone. */
+    /**
+     * The maximum number of tracked instances. Reports from additional instances are dropped until a tracked instance
+     * leaves.
+     */
     static final int MAX_OWNERS = 512;
 
     private static final long RETRY_DELAY_NANOS = Duration.ofSeconds(1).toNanos();

@@ -51,7 +51,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private final Stepper stepper;
     private final List<Consumer<? super ConnectionStatus>> watchers = new CopyOnWriteArrayList<>();
 
-    // Accessed only within stepper steps
+    // Accessed only while holding the stepper's lock
     private final Map<String, AtomicStateManager<ConnectionState, ?>> localConnections = new TreeMap<>();
     private final KnownConnections knownConnections = new KnownConnections(new Effects());
     private boolean isStarted;

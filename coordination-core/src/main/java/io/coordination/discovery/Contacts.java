@@ -107,8 +107,8 @@ final class Contacts {
     }
 
     /**
-     * Returns a contact that can never link, so that the health indicator and the page still show the instance. Its
-     * secret is random.
+     * Returns a contact that can never link, so that the health indicator and the dashboard still show the instance.
+     * Its secret is random.
      */
     private static Contact createUnlinkableContact(ProcessId process, String problem) {
         String reason = LogText.of(problem);

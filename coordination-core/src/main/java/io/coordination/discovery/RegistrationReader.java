@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts the raw registrations of a store into {@link Registry} entries. Skips unreadable registrations, and logs one
- * warning for as long as any exist. For internal use.
+ * Converts the raw registrations of a store into {@link Registry} entries. Skips unreadable registrations. It logs a
+ * warning once, and again only after a read without problems. For internal use.
  */
 public final class RegistrationReader {
     /**
