@@ -26,7 +26,8 @@ final class SubscriberQueue {
     private static final int MAX_BATCH_SIZE = 128;
 
     /**
-     * The time after which a batch ends early. Other instances may learn this much later that a message was handled.
+     * The time after which a batch ends early. The notification to other instances that a message was handled can be
+     * delayed by this much.
      */
     private static final long BATCH_TIME_LIMIT_NANOS = 500_000;
 
@@ -47,7 +48,7 @@ final class SubscriberQueue {
     /** Whether a requested worker thread has not started yet. */
     boolean isWorkerPending;
 
-    /** The last message of each process that is included in the state transferred to the subscriber. */
+    /** For each process, the number of its last message that is included in the state transferred to the subscriber. */
     Map<ProcessId, Long> lastTransferredNumbers = Map.of();
 
     /** Matches payloads that are meant for other subscribers of the topic. */
@@ -311,7 +312,7 @@ final class SubscriberQueue {
         final RunningBody body = new RunningBody();
         long interruptAt;
 
-        /** The number of messages that have been handled or given up on. */
+        /** The number of messages that have been handled or have exhausted their attempts. */
         volatile int completedCount;
 
         /**

@@ -160,7 +160,10 @@ final class SubscriberQueues {
         }
     }
 
-    /** A handler that has called {@link System#exit} never returns. */
+    /**
+     * Whether the queue has no active workers. A handler that has called {@link System#exit} never returns, so its
+     * worker is not counted.
+     */
     private static boolean isIdle(SubscriberQueue queue) {
         return queue.workerCount
                 == queue.running.stream()

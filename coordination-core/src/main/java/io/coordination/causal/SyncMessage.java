@@ -36,16 +36,16 @@ sealed interface SyncMessage {
             implements SyncMessage {}
 
     /**
-     * A process's progress with the messages of all processes.
+     * A periodic summary of how far a process has processed the messages of all processes.
      *
      * @param to the incarnation of the receiver
      * @param number increases with each digest of a process, so that an older digest that arrives late is ignored
-     * @param progress the progress with the messages of each known process, including its own
+     * @param progress one entry for each known process, including the sender
      */
     record Digest(long to, long number, Phase phase, List<Progress> progress) implements SyncMessage {}
 
     /**
-     * The progress of a digest's sender with the messages of one process.
+     * How far the sender of a {@link Digest} has processed the messages of one process.
      *
      * @param known the highest message number known to exist; for the sender's own messages, the highest number sent to
      *     the receiver

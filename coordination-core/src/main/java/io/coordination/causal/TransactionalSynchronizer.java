@@ -71,8 +71,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         }
         boolean isDurable = publishing == Publishing.DURABLE;
         int maxPayloadSize = isDurable ? Envelope.MAX_PAYLOAD_BYTES : MessageSettings.LARGEST_PAYLOAD;
-        // Serialize before the commit: the caller may modify the payload later, and sees a serialization failure
-        // immediately
+        // Serialize before the commit, because the caller may modify the payload later and should see a serialization
+        // failure immediately
         PendingMessage message =
                 new PendingMessage(topic, payloadSerializer.write(topic, payload, maxPayloadSize), options);
         return isDurable && durableMessages != null

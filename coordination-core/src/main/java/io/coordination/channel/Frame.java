@@ -63,9 +63,18 @@ public sealed interface Frame {
     /** Acknowledges all data messages up to this number. */
     record Acknowledged(long number) implements Frame {}
 
-    /** Requests a {@link Pong}. The stamp comes from the sender's monotonic clock. */
+    /**
+     * Requests a {@link Pong}.
+     *
+     * @param stamp a timestamp from the sender's monotonic clock
+     */
     record Ping(long stamp) implements Frame {}
 
-    /** The response to a {@link Ping}, with the ping's stamp and the responder's wall-clock time. */
+    /**
+     * The response to a {@link Ping}.
+     *
+     * @param echo the timestamp copied from the ping
+     * @param wallMicros the responder's wall-clock time
+     */
     record Pong(long echo, long wallMicros) implements Frame {}
 }

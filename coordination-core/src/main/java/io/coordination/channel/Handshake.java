@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies that the remote end of a connection belongs to this cluster. Each proof covers both greetings, and therefore
- * a nonce from the other end, so a proof for one connection is invalid on any other.
+ * Verifies that the remote end of a connection belongs to this cluster. Each end sends a proof that it knows the
+ * secret. A proof covers both greetings, and therefore a nonce from the other end, so a proof for one connection is
+ * invalid on any other.
  */
 final class Handshake {
 
