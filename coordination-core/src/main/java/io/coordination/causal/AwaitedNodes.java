@@ -16,7 +16,9 @@ final class AwaitedNodes {
     /** A placeholder for workers whose node ids are unknown. It cannot collide with a node id, which is never empty. */
     private static final String ANY_WORKER = "";
 
-    /** Twice the maximum interval between the connection attempts of a worker without links. */
+    /**
+     * Twice the maximum interval between the connection attempts of a worker (a non-voting instance) that has no links.
+     */
     private static final long WORKER_CONNECT_TIMEOUT = 1_000_000_000;
 
     private final KnownProcesses processes;
@@ -24,8 +26,8 @@ final class AwaitedNodes {
     private final BroadcastEffects effects;
 
     /**
-     * The instances that are awaited until their own digest shows that they have joined, with the deadline of each
-     * wait.
+     * The instances that are awaited until their own {@link Digest} (progress report) shows that they have joined, with
+     * the deadline of each wait.
      */
     private final Map<String, Long> starting = new HashMap<>();
 

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * and sends its effects to {@link BroadcastEffects}. Not thread-safe.
  *
  * <p>Each process retains all messages until every process has handled them, so it can retransmit a message after the
- * sender has died.
+ * sender has died. Processes report their progress in {@link Digest} messages, and a joining process starts from a
+ * {@link Cut}.
  */
 final class Broadcast {
 
@@ -95,8 +96,8 @@ final class Broadcast {
     // ---- publishing
 
     /**
-     * Returns whether this process may publish. It may not while its restored state includes messages that it has not
-     * received: other processes may lack those messages too, and would receive its later messages without them.
+     * Returns whether this process may publish. It must not publish while its restored state includes messages that it
+     * has not received: other processes may lack those messages too, and would receive its later messages without them.
      */
     boolean isReadyToPublish() {
         return joinProtocol.isJoined() && processes.restoredAhead().isEmpty();
@@ -193,7 +194,10 @@ final class Broadcast {
         }
     }
 
-    /** Publishers that have no link to a departed process learn from the next digest that they need not wait for it. */
+    /**
+     * Schedules a digest, which informs publishers without a link to the departed process that they need not wait for
+     * it.
+     */
     private void onAwaitedProcessRemoved(long now) {
         membership.scheduleCheck(now);
         stability.updateAll();

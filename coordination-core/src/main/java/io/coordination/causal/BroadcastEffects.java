@@ -46,8 +46,8 @@ interface BroadcastEffects {
     void restoreState(Map<String, byte[]> snapshots, Map<ProcessId, Long> included);
 
     /**
-     * Makes subscribers handle subsequent messages only after all earlier ones. They may depend on earlier messages
-     * through skipped messages, which their clocks do not show.
+     * Makes subscribers handle subsequent messages only after all earlier ones. A later message may depend on an
+     * earlier one through a skipped message, and its vector clock does not show that dependency.
      */
     void addBarrier();
 

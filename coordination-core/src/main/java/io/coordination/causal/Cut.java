@@ -8,7 +8,7 @@ import java.util.Map;
  * {@code begin} or {@code delivered} contains a message, it also contains all messages that happened before it, except
  * those of terminated processes.
  *
- * @param begin for each process, the last message that is no longer delivered because all processes have handled it
+ * @param begin for each process, the last message that all processes have handled; delivery begins after it
  * @param terminated for each process that has left permanently, its last message, which all processes have handled
  * @param delivered for each process, the last message that the snapshots contain
  * @param snapshots the state of the subscribers, by name

@@ -1,6 +1,6 @@
 package io.coordination.causal;
 
-/** Receives messages that could not be handled. */
+/** A handler for messages that a subscriber has failed to handle. */
 @FunctionalInterface
 public interface DeadLetters {
 
