@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Sends requests to other instances over the links, and handles their requests. A message body consists of a request
- * number, an octet that is 1 for a response, and deflated JSON.
+ * Sends the dashboard page's requests to other instances over the links, and handles their requests. A message body
+ * consists of a request number, a byte that is 1 for a response, and deflated JSON.
  */
 final class InstanceRequests {
     private static final Logger log = SanitizingLogger.named("io.coordination.page");

@@ -112,7 +112,10 @@ record JournalSection(
         return delay.isZero() ? "now" : "in " + PageText.duration(delay.toMillis());
     }
 
-    /** Offers no retry for an unknown operation. All instances already poll it, so a retry would have no effect. */
+    /**
+     * Returns the retry action, or null for an unknown operation. All instances already poll such an operation, so a
+     * retry would have no effect.
+     */
     private @Nullable Action retryAction(StuckRow row) {
         return row.unknown() ? null : Action.of(Action.RETRY_ROLLBACK, node, row.id(), token);
     }

@@ -70,7 +70,7 @@ record LockReader(
     }
 
     /**
-     * Returns whether the starter uses locks with this name internally. Candidates wait for the leader lock
+     * Returns whether the starter uses locks with this name internally. Election candidates wait for the leader lock
      * permanently, which does not count as contention.
      */
     static boolean isInternal(String name) {

@@ -166,7 +166,7 @@ record Snapshot(
             return new Problem(id, sentence, remedy, details, null, null);
         }
 
-        /** Creates the problem that an instance cannot read a section from the database or the store. */
+        /** Creates a problem reporting that an instance cannot read a section from the database or the store. */
         static Problem unreadable(
                 String section, String node, String subject, String source, String failure, @Nullable Instant readAt) {
             return of(

@@ -9,7 +9,7 @@ import java.util.Map;
  * The entries of a property map that are defined only by environment variables. A variable name cannot distinguish
  * {@code send-invoices} from {@code sendInvoices}, so its entry applies to every name with the same letters and digits.
  *
- * @param byLetters the variables, keyed by the {@link #letters} of their entry
+ * @param byLetters the variables, keyed by the normalized name of their entry (see {@link #letters})
  */
 public record VariableNames(Map<String, Variable> byLetters) {
 

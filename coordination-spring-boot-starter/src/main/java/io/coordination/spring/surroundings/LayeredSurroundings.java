@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A composite of several {@link OperationSurroundings}, each of which sets up a context around an operation. The first
- * one is the outermost. If one of them fails, the scopes of the others are still closed.
+ * A composite of several {@link OperationSurroundings}, each of which propagates or sets up a context around an
+ * operation. The first one is the outermost. If one of them fails, the scopes of the others are still closed.
  */
 public final class LayeredSurroundings implements OperationSurroundings {
 
