@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Also subscribes a listener to the broadcast if it is unknown at startup whether the database has the log tables. The
- * first message triggers another check. If the tables exist, the subscription is closed.
+ * A fallback that also subscribes a listener to the broadcast, used if it is unknown at startup whether the database
+ * has the log tables. The first message triggers another check. If the tables exist, the subscription is closed.
  */
 final class BroadcastFallback<T> implements MessageHandler<T>, Inbox {
 

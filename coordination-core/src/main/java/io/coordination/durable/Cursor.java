@@ -25,7 +25,7 @@ public record Cursor(Kind kind, String topic, String listener, String node, long
         EACH,
         /**
          * A listener that runs once per application. Every message up to this position has been handled or has a
-         * delivery.
+         * pending {@linkplain Deliveries delivery}.
          */
         ONCE,
         /** One instance of a listener that runs on each instance. */

@@ -16,7 +16,7 @@ public interface DeadLetterStore {
     void put(StoredDeadLetter letter);
 
     /**
-     * Replaces a delivery with a dead letter. Does nothing if the delivery no longer exists.
+     * Replaces a {@linkplain Deliveries delivery} with a dead letter. Does nothing if the delivery no longer exists.
      *
      * @return whether the delivery existed
      */

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * The pending work of listeners that run once per application. A delivery records that a message is due, and its key. A
- * lease on the key identifies the instance that is working on it. The instance that deletes the delivery, in the
- * listener's transaction, is the one that has handled the message.
+ * The pending work of listeners that run once per application. A delivery is a row that records the key of a message
+ * that a listener has yet to handle. A lease on the key identifies the instance that is working on it. A message counts
+ * as handled by the instance that deletes its delivery in the listener's transaction.
  *
  * <p>Thread-safe. Calls may block. Failures are reported as described in {@link TopicLog}.
  */

@@ -53,7 +53,7 @@ final class KeyAssignment {
     /**
      * Executes the poll within the given transaction.
      *
-     * @param keyExtractor returns the stored key of a message, or null if the message is not for this listener
+     * @param keyExtractor returns the storage key of a message, or null if the message is not for this listener
      */
     static Poll.Result execute(
             Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {

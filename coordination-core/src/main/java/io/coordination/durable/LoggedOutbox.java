@@ -49,8 +49,8 @@ final class LoggedOutbox implements Outbox {
     }
 
     /**
-     * Announces this process first. Otherwise, receivers would treat it as unknown and add its messages to the log a
-     * second time.
+     * Announces first that this process writes its own messages to the log. Otherwise, receivers would add them to the
+     * log a second time.
      */
     @Override
     public Set<String> claim(List<Row> messages, ProcessId owner, List<MessageId> ids) {

@@ -125,7 +125,7 @@ final class SharedListener<T> implements LogListener {
     }
 
     /**
-     * Returns the stored key of a message, or null if the message is not for this listener. A message without a key is
+     * Returns the storage key of a message, or null if the message is not for this listener. A message without a key is
      * assigned a unique key.
      */
     private @Nullable String resolveKey(LogEntry entry) {
