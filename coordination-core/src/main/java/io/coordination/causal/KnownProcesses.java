@@ -33,7 +33,7 @@ final class KnownProcesses {
     /** The same entries as {@link #logs}, for fast per-message lookups. */
     private final Map<ProcessId, SenderLog> logLookup = new HashMap<>();
 
-    /** The number of the last message of each departed process. All processes have handled it. */
+    /** The number of the last message of each departed process. All processes have handled that message. */
     private final Map<ProcessId, Long> departed = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
@@ -150,8 +150,8 @@ final class KnownProcesses {
     }
 
     /**
-     * Returns the number of the sender's last known message. For a linked sender, its own digests report what it has
-     * sent to this process.
+     * Returns the number of the sender's last known message. The digests of other processes are consulted only if the
+     * sender is not linked, because a linked sender reports its messages itself.
      */
     long known(SenderLog log) {
         long known = log.known();

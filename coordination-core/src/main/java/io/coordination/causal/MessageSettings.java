@@ -11,8 +11,7 @@ import java.util.Objects;
  *     amount is retained for each other process, for retransmission
  * @param bufferedBytes the maximum payload bytes that were received but not yet handled; further messages are requested
  *     later
- * @param patience the timeout: how long to wait for a process that is unreachable or makes no progress before
- *     continuing without it
+ * @param patience how long to wait for a process that is unreachable or makes no progress before continuing without it
  */
 public record MessageSettings(int window, long unhandledBytes, long bufferedBytes, Duration patience) {
 

@@ -101,8 +101,7 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
     }
 
     /**
-     * Relays a message to the processes that have no link to its sender, unless a process that sorts before this one by
-     * id can relay it.
+     * Relays a message to the processes that have no link to its sender, unless a process with a lower id can relay it.
      */
     void relay(Published message) {
         ProcessId sender = message.id().sender();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
-    /** The shutdown timeout for messages that need no confirmation, such as the last report of a connection. */
+    /** The shutdown timeout for messages that need no confirmation, such as the final status report of a connection. */
     private static final Duration SHORT_SHUTDOWN_TIMEOUT = Duration.ofMillis(250);
 
     private final @Nullable Channel channel;

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This process's messages that are waiting for capacity, in order, and those that other processes have not yet
- * confirmed. Call only while holding the synchronizer's lock; the synchronizer completes the returned publications
+ * Holds this process's messages that are waiting for capacity, in order, and the messages that other processes have not
+ * yet confirmed. Call only while holding the synchronizer's lock; the synchronizer completes the returned publications
  * after releasing it.
  *
  * <p>A handler never waits here, because capacity may not become available until handlers finish.

@@ -33,9 +33,9 @@ final class PublishWindow {
     }
 
     /**
-     * Whether a message published by a handler fits. Handlers get extra capacity. They never wait for it, because the
-     * processes that would free capacity may be waiting for them. No other caller publishes while the window is
-     * {@linkplain #isCongested congested}.
+     * Whether a message published by a handler fits. Handlers get extra capacity and never block, because the processes
+     * that would free capacity may be waiting for those handlers. While the window is {@linkplain #isCongested
+     * congested}, only handlers may publish.
      */
     boolean hasCapacityForHandler(int bytes) {
         SenderLog ownLog = processes.ownLog;

@@ -66,7 +66,8 @@ final class RemoteProcess {
     long digestInterval;
 
     /**
-     * Departed processes that its digests still contain. The departures are reported to it until its digests drop them.
+     * Departed processes that still appear in the digests of the remote process. It is notified of these departures
+     * until its digests omit them.
      */
     final SortedSet<ProcessId> departed = new TreeSet<>();
 
@@ -114,8 +115,8 @@ final class RemoteProcess {
     }
 
     /**
-     * Returns the number up to which local messages were handled by the process and by the running processes that it
-     * reports for.
+     * Returns the number up to which local messages were handled by the process and by the running processes whose
+     * progress it forwards.
      */
     long lastConfirmed(ProcessId self) {
         return Math.max(progress(self).minHandled(), handledByRunning);

@@ -19,7 +19,7 @@ final class SenderLog {
     /** The sender's name in vector clocks. */
     final String name;
 
-    /** The time of the next request for missing messages, and the number of unsuccessful requests so far. */
+    /** The time of the next request for missing messages. */
     long nextRequestAt = Alarm.NEVER;
 
     int requestAttempts;
@@ -47,7 +47,7 @@ final class SenderLog {
     @Nullable
     RemoteProcess slowest;
 
-    /** The number of link changes at the time {@link KnownProcesses#isLinkedToAll} last returned true. */
+    /** The value of the link change counter when {@link KnownProcesses#isLinkedToAll} last returned true. */
     long linkedToAllAt = -1;
 
     /**

@@ -18,7 +18,10 @@ record StateTransfers(ProcessId self, PayloadSerializer serializer) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
-    /** Takes a snapshot of each subscriber after all messages delivered to it so far. */
+    /**
+     * Takes a snapshot of each subscriber once it has handled all messages delivered to it so far. The snapshots are
+     * added to the {@link Cut}, the position from which the joining process starts.
+     */
     void takeSnapshots(List<SubscriberQueue> queues, Cut cut, Consumer<byte[]> callback) {
         Map<String, byte[]> snapshots = new ConcurrentHashMap<>();
         AtomicInteger remaining = new AtomicInteger(queues.size());

@@ -45,12 +45,12 @@ sealed interface StopNotice {
     }
 
     /**
-     * Follows a digest in which a stopped process keeps the reported minimum of handled messages from advancing. It
-     * confirms messages, but does not allow the receiver to discard them.
+     * Sent after a digest (a periodic progress report) whose minimum of handled messages cannot advance because a
+     * process has stopped. It confirms messages, but does not allow the receiver to discard them.
      *
      * @param to the incarnation of the receiver
-     * @param number the number up to which the sender, and the running processes that it reports for, have handled the
-     *     receiver's messages
+     * @param number the number up to which the receiver's messages were handled by the sender and by the running
+     *     processes whose progress it forwards
      */
     record HandledByRunning(long to, long number) implements StopNotice {
 
