@@ -62,7 +62,7 @@ final class Link {
     private long deadline;
     private long nextPing;
 
-    /** The time of the last frame that the cipher accepted. */
+    /** The time at which the cipher last accepted a frame. */
     long lastReceivedAt;
 
     private long lastCountedAt;

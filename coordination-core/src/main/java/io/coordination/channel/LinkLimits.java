@@ -28,8 +28,7 @@ final class LinkLimits {
     static final Duration MAX_RETRY_DELAY_WITH_STORE_LINK = Duration.ofSeconds(30);
 
     /**
-     * How much earlier the end with the smaller node id dials, multiplied by the number of discovered processes. See
-     * {@link Peer}.
+     * The head start of the end with the smaller node id when both ends dial, per discovered process. See {@link Peer}.
      */
     static final Duration HEAD_START = Duration.ofMillis(20);
 

@@ -185,8 +185,8 @@ final class Membership {
     }
 
     /**
-     * Returns whether new dial attempts must wait. A handshake delays them until it completes, because it is slow only
-     * if one of the ends is short of CPU time.
+     * Returns whether new dial attempts must wait. They wait for any handshake in progress, because a handshake is slow
+     * only if one of the ends is short of CPU time.
      */
     private boolean isDialingThrottled() {
         return listedCount == 0

@@ -56,8 +56,8 @@ final class Peer {
     }
 
     /**
-     * A voter that has been down for a while is dialed only every few seconds, so it dials the other voters itself when
-     * it starts.
+     * Schedules a one-time dial of a voter that normally dials this instance. After this instance has been down for a
+     * while, that voter retries only every few seconds.
      */
     void scheduleDialBack(Moment now) {
         if (listedAddress != null && routes.isEmpty()) {
@@ -177,7 +177,11 @@ final class Peer {
         routes.removeIf(Route::isDialBack);
     }
 
-    /** @param isExplicit whether one of the ends announced that it is leaving */
+    /**
+     * Records that the link has ended, and schedules redialing.
+     *
+     * @param announced whether either end announced that it was closing the link
+     */
     void onUnlinked(LinkRunner previous, String reason, boolean isExplicit, Moment now) {
         link = null;
         problem = reason;

@@ -211,7 +211,11 @@ public final class PeerChannel implements Channel, AutoCloseable {
         }
     }
 
-    /** @param route null if the remote end dials */
+    /**
+     * Creates a link and starts tracking it.
+     *
+     * @param route null if the remote end dials
+     */
     private LinkRunner open(@Nullable Route route) {
         LinkRunner link = new LinkRunner(
                 route == null ? "" : route.node,

@@ -61,7 +61,11 @@ final class Route {
         return rank >= STORE_RANK;
     }
 
-    /** @param seed varies the delay between instances, so that they do not all dial at the same time */
+    /**
+     * Schedules the next dial attempt, with exponential backoff and jitter.
+     *
+     * @param seed varies the delay between instances, so that they do not all dial at the same time
+     */
     void scheduleRedial(String seed, Duration maxDelay, Moment now) {
         long backoff = Math.min(
                 maxDelay.toNanos(), LinkLimits.INITIAL_RETRY_DELAY.toNanos() << Math.min(failures, MAX_DOUBLINGS));
