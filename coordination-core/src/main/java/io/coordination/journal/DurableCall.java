@@ -33,7 +33,10 @@ final class DurableCall implements JournaledInterceptor {
     /** The transaction begun by the body of a nested step, if it contains the step's end record. */
     private Journal.@Nullable Transaction ownTransaction;
 
-    /** Whether the step's own transaction failed, in which case its commit may still be in flight. */
+    /**
+     * Whether the step's own transaction was not confirmed as committed, in which case its commit may still be in
+     * flight.
+     */
     private boolean mayStillCommit;
 
     private volatile Journal.@Nullable Transaction enclosingTransaction;

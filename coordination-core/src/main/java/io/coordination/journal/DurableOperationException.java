@@ -4,7 +4,10 @@ import io.coordination.CoordinationException;
 import io.coordination.runtime.LogText;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when the journal rejects a call or a lock acquisition, or overrules the outcome of a body. */
+/**
+ * Thrown when the journal rejects a call or a lock acquisition, or when an operation fails because of the journal even
+ * though its body has returned.
+ */
 public final class DurableOperationException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package io.coordination.journal;
 
-/** The components of this package that all calls share. */
+/** The components that all durable operation calls share. */
 record JournalComponents(
         JournalContext context,
         Owner owner,

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Schedules another rollback for steps that kept running after their attempt was taken over. The steps are written as a
- * new attempt, which claims their operation ids again. If a later call already owns an id, a rollback that does not use
- * the attempt id would undo that call, so it is skipped.
+ * Schedules another rollback for steps that kept running after recovery took over their {@link Attempt} (one run of an
+ * outermost operation). The steps are written as a new attempt, which claims their operation ids again. If a later call
+ * already owns an id, a rollback that does not use the attempt id would undo that call, so it is skipped.
  */
 record LateStepRecorder(JournalContext context, Owner owner) {
 

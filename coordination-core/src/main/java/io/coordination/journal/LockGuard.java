@@ -16,7 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Undoes the open attempts of earlier holders before the next holder of a lock begins its work. */
+/**
+ * Undoes the unfinished durable operations (open {@linkplain Attempt attempts}) of earlier holders before the next
+ * holder of a lock begins its work.
+ */
 record LockGuard(JournalComponents components, Takeover takeover) implements LeaseGuard {
 
     @Override

@@ -124,7 +124,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
         Journal.Transaction enclosingTransaction =
                 call.isAsync() ? null : components.journal().transaction();
         if (enclosingTransaction != null) {
-            // Check again before the commit, because the caller may catch our exception
+            // Check again before the commit, because the caller may catch the exception thrown here
             enclosingTransaction.beforeCommit(attempt::ensureNotAborted);
         }
         if (result.failure() != null || call.context().isCancelled()) {

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
- * This process in its role as the owner of attempts. Tracks its lease and the attempts that it is currently running or
- * undoing. Thread-safe.
+ * This process in its role as the owner of {@linkplain Attempt attempts} (runs of durable operations). Tracks its lease
+ * and the attempts that it is currently running or undoing. Thread-safe.
  */
 final class Owner {
 

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This process's lease in the journal, measured by the local clock. A pure state machine. The lease only determines
- * when other instances examine an attempt; the verdict in the journal determines the attempt's outcome.
+ * when other instances examine an {@link Attempt} of this process; the outcome of the attempt is determined by its
+ * {@link End} record in the journal.
  */
 final class OwnerLease {
 

@@ -3,7 +3,7 @@ package io.coordination.journal;
 import java.time.Duration;
 
 /**
- * The recovery state of an attempt, which is stored with its root step.
+ * The recovery state of an attempt (one run of an outermost operation), which is stored with the attempt's root step.
  *
  * @param owner the process that is running or undoing the attempt; empty if any process may claim it
  * @param tries how many times an instance has begun to undo the attempt

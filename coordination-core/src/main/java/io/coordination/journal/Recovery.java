@@ -23,7 +23,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Finds attempts that no live process is working on, and undoes a bounded number of them at a time. Thread-safe. */
+/**
+ * Finds {@linkplain Attempt attempts} (runs of durable operations) that no live process is working on, and undoes a
+ * bounded number of them at a time. Thread-safe.
+ */
 final class Recovery {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
@@ -143,7 +146,8 @@ final class Recovery {
 
     /** Returns the cursor for the next page, or an empty string after the last page. */
     private String scanPage(Progress.State state, String after, int size) {
-        // An attempt that ends during the query is not an orphan
+        // Collect the active attempts before the query, so that an attempt that ends during the query is not mistaken
+        // for an orphan
         Set<String> activeAttempts = owner.activeAttemptIds();
         Map<String, String> page = context.journal().get().due(state, owner.id, after, size + activeAttempts.size());
         String cursor = "";

@@ -12,15 +12,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the {@link Attempt} of a running operation to the journal. Thread-safe. */
+/**
+ * Connects the {@link Attempt} of a running operation to the journal. The attempt's <em>verdict</em> is the {@link End}
+ * record of its root step, and decides whether the attempt has succeeded or must be undone. Thread-safe.
+ */
 final class RunningAttempt {
 
     /** The maximum number of steps that the executor can roll back. */
     private static final int MAXIMUM_STEPS = 10_000;
 
     /**
-     * A verdict that is sent together with its commit is not checked afterwards, so an abort record must outlast any
-     * pause of an open transaction.
+     * The longest pause of an open transaction that is assumed. A verdict that is sent together with its commit is not
+     * checked afterwards, so abort records must be retained for at least this long.
      */
     private static final Duration MAX_TRANSACTION_PAUSE = Duration.ofHours(12);
 

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt as read from the journal, with the rules by which an instance recovers it or responds to a duplicate call.
- * Performs no I/O.
+ * An attempt (one run of an outermost operation) as read from the journal, with the rules by which an instance recovers
+ * it or responds to a duplicate call. Performs no I/O.
  *
  * @param steps the steps in order; empty if the journal does not contain the attempt
  */
@@ -45,7 +45,7 @@ record StoredAttempt(List<StoredStep> steps) {
                 .orElse(null);
     }
 
-    /** Returns the verdict, or null if the attempt can still succeed. */
+    /** Returns the verdict (the end record of the root step), or null if the attempt can still succeed. */
     @Nullable
     End verdict() {
         return root().intent().isRoot() ? root().end() : null;
