@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A snapshot of the cursors of one topic.
+ * A snapshot of the cursors (stored log positions) of one topic.
  *
  * @param hasUnsequenced whether committed messages are waiting for a position
  * @param first the lowest position in the log, or {@link Long#MAX_VALUE} if the log is empty
@@ -27,8 +27,8 @@ public record TopicProgress(
     /**
      * The unfinished work of a listener. Each value is {@link Long#MAX_VALUE} if there is none.
      *
-     * @param first the lowest position with a delivery
-     * @param dueAt when the first key may be claimed
+     * @param first the lowest log position with a pending delivery
+     * @param dueAt the earliest time at which one of the listener's message keys may be claimed
      */
     public record PendingWork(long first, long dueAt) {
 
