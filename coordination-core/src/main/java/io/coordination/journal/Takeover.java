@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Takes over and rolls back open attempts on the calling thread: acquires their locks, commits the verdict, claims the
- * attempts, and runs their rollbacks. Methods that return a string return an empty one if the attempts are closed
- * afterwards, or otherwise the reason why an attempt is still open. Thread-safe.
+ * Takes over and rolls back open attempts (executions of a durable operation) on the calling thread: acquires their
+ * locks, commits the verdict (the record that a step is aborted), claims the attempts, and runs their rollbacks.
+ * Methods that return a string return an empty one if the attempts are closed afterwards, or otherwise the reason why
+ * an attempt is still open. Thread-safe.
  */
 final class Takeover {
 

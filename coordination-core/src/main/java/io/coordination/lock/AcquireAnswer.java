@@ -48,7 +48,8 @@ public sealed interface AcquireAnswer {
     }
 
     /**
-     * The response to a {@linkplain LeaseRequest#permit() permit search}: the ticket holds the lease on this permit.
+     * The response to a {@linkplain LeaseRequest#permit() permit search}: the request's {@link Ticket} holds the lease
+     * on this permit.
      */
     record PermitGranted(Permit permit, Granted lease) implements AcquireAnswer {}
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If every lease in a cycle is bound to its thread by a {@link LeaseFrame}, the cycle is broken as soon as its last
  * thread blocks. A lease handle without a frame may have been passed to another thread, so a cycle through such a
- * handle is broken only once all its waits are long, that is, have lasted 1.5 s.
+ * handle is broken only once all its waits have lasted 1.5 s. These are called long waits.
  *
  * <p>Thread-safe. A registered thread cannot proceed while another thread is searching. This class's lock must be
  * acquired before the lock of a stripe, never after it.
@@ -129,7 +129,8 @@ final class BlockedHolders implements LongWaits {
         List<Runnable> refusals = new ArrayList<>();
         long next = withLock(() -> {
             long due = promoteLongWaits(newLongWaits);
-            // A thread may wait for its own earlier handle, which another thread closes
+            // Require at least two threads: a thread may wait for its own earlier handle, which another thread will
+            // close
             breakDeadlocks(newLongWaits, this::findLongHolds, 2, refusals);
             return due;
         });

@@ -16,8 +16,8 @@ public interface BlockingLeaseStore {
     AcquireAnswer acquire(LeaseRequest request) throws Exception;
 
     /**
-     * Performs a {@link #release} and an {@link #acquire} of the same resource in one step, if the ticket holds the
-     * resource and no other ticket is waiting.
+     * Performs a {@link #release} and an {@link #acquire} of the same resource in one step, if the given {@link Ticket}
+     * holds the resource and no other ticket is waiting.
      *
      * @return the grant, or {@code null} if nothing was changed, in which case the two calls are made separately
      */

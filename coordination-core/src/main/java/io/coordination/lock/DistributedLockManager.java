@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * tryAcquire}, {@code call}, {@code run} and their variants for several resources block the calling thread until the
  * lease
  * is obtained or the wait ends; an interrupt ends the wait immediately and withdraws the request. Leases are reentrant
- * in a frame: within {@link #call}, {@link #run} or a {@link
+ * in a frame, the scope in which a lease is bound to a thread: within {@link #call}, {@link #run} or a {@link
  * LeaseFrame}, acquiring the same resource on the same thread returns another handle on the same grant; elsewhere a
  * second
  * acquisition waits for the first.

@@ -30,7 +30,7 @@ sealed interface Effect {
 
     record Renew(LeaseRequest request) implements Effect {}
 
-    /** Notify the store that the ticket is no longer needed. */
+    /** Notify the store that the {@link Ticket} is no longer needed. */
     record Release(Resource resource, Ticket ticket) implements Effect {}
 
     /** Notify the callers that are waiting for a release or a minimum hold whether the store has confirmed it. */

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /**
- * Executes the effects of all steps: calls the store, completes waiters, notifies observers, and logs. Each store
- * response becomes a new step.
+ * Executes the effects of {@link ResourceLock} steps (state transitions): calls the store, completes waiters, notifies
+ * observers, and logs. Each store response triggers a new step.
  */
 final class EffectRunner {
 

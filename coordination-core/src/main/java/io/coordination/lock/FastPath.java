@@ -3,9 +3,9 @@ package io.coordination.lock;
 import io.coordination.time.Moment;
 
 /**
- * Acquires and releases a lease within a step, if no other ticket is waiting for it. Only an in-JVM store that uses the
- * manager's clocks has a fast path. It never waits and invokes no callbacks. If it declines, it has changed nothing,
- * and the request goes to the {@link LeaseStore}.
+ * Acquires and releases a lease within a {@link ResourceLock} step, if no other request is waiting for it. Only an
+ * in-JVM store that uses the manager's clocks has a fast path. It never waits and invokes no callbacks. If it declines,
+ * it has changed nothing, and the request goes to the {@link LeaseStore}.
  */
 interface FastPath {
 

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The grant of a lock to one waiter, which lasts from the issue of its token until its last handle is closed or the
  * lease is lost. Only the {@link ResourceLock} that issued the grant writes its state; any thread may read it.
+ * Consecutive grants may share one {@link Tenure}, the period for which the store has leased the resource to this
+ * process.
  */
 final class Grant implements WaitOutcome {
 
@@ -48,7 +50,7 @@ final class Grant implements WaitOutcome {
 
     /**
      * Whether the thread that blocked for this grant is assumed to be its holder, because its handle is open and no
-     * frame was entered. Not volatile, because it is read only after a long wait.
+     * {@link LeaseFrame} was entered. Not volatile, because it is read only after a long wait.
      */
     boolean isFrameless;
 

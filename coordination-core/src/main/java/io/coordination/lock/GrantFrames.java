@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The open frames of one grant, by thread. A frame is added only when its thread blocks for another lock. Thread-safe.
+ * The open {@linkplain LeaseFrame frames} (scopes that bind a lease to a thread) of one grant, by thread. A frame is
+ * added only when its thread blocks for another lock. Thread-safe.
  */
 final class GrantFrames {
 
