@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the {@link PermitQueue} of each lock whose permits this process is waiting for. Thread-safe. A queue's lock is
- * acquired before a stripe's lock.
+ * acquired before the lock of a {@link Stripe}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the stages only run steps, whose failures are logged
 final class PermitQueues {
@@ -190,7 +190,10 @@ final class PermitQueues {
                     (permit, holder, now) -> permit.reassign(placeholderGrant, holder, now));
         }
 
-        /** If the lease has ended in the meantime, the caller is queued again. */
+        /**
+         * Hands a granted permit over to the caller. If the lease has ended in the meantime, the caller is queued
+         * again.
+         */
         private void handOverTo(Waiter caller, Resource permit, Stripe.Step<Waiter, Boolean> handOver) {
             Waiter holder = new Waiter(caller, permit);
             holder.thenAccept(caller::complete);

@@ -13,8 +13,8 @@ final class Placeholder extends Waiter {
     final Permit permit;
 
     /**
-     * The ticket of the caller that was first in the queue when this placeholder was created. The placeholder's own
-     * ticket may be replaced later.
+     * The {@link Ticket} of the caller that was first in the queue when this placeholder was created. The placeholder's
+     * own ticket may be replaced later.
      */
     final Ticket callerTicket;
 

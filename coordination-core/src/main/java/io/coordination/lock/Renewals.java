@@ -4,7 +4,10 @@ import io.coordination.time.Moment;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** The rules by which a {@link ResourceLock} renews the lease of a grant and warns when the lease is at risk. */
+/**
+ * The rules by which a {@link ResourceLock} renews the lease of a {@link Grant} and warns when the lease is at risk.
+ * The renewal schedule is kept in the grant's {@link Tenure}.
+ */
 final class Renewals {
 
     private Renewals() {}

@@ -301,7 +301,7 @@ final class ResourceLock {
         return storeRequest == null ? null : storeRequest.lastBusy();
     }
 
-    // ---- rules
+    // ---- internal transitions
 
     private void requestFromStore(Waiter first, Moment now) {
         StoreRequest request = new StoreRequest(first);
@@ -355,7 +355,7 @@ final class ResourceLock {
         effects.add(new Effect.DeliverGrant(grant));
     }
 
-    /** Releases the lease and requests a new lease for the next waiter. */
+    /** Ends the {@link Tenure}: releases the lease and requests a new lease for the next waiter. */
     private void endTenure(Tenure endedTenure, Moment now) {
         releases.begin(endedTenure.ticket, endedTenure.lease, MinimumHolds.end(grant, effects), now);
         clearGrant(now);

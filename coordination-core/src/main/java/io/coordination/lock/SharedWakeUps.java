@@ -191,8 +191,8 @@ public final class SharedWakeUps implements WakeUps {
     }
 
     /**
-     * Encodes a wake-up for stores that send it themselves: one line for the receiver or {@link #EVERYBODY}, and two
-     * lines for the resource.
+     * Encodes a wake-up for stores that send it themselves: one line for the receiver or {@link #EVERYBODY} (all
+     * processes), and two lines for the resource.
      */
     public static String text(String receiver, Resource resource) {
         return receiver + "\n" + resource.name() + "\n" + resource.key();

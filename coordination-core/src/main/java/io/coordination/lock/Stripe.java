@@ -178,8 +178,8 @@ final class Stripe {
     }
 
     /**
-     * Releases the leases of threads that have called {@link System#exit} within a lease frame, because those threads
-     * never resume. A lease without a frame is not released, because it may have been passed to another thread.
+     * Releases the leases of threads that have called {@link System#exit} within a {@link LeaseFrame}, because those
+     * threads never resume. A lease without a frame is not released, because it may have been passed to another thread.
      */
     void releaseLeasesOfExitingThreads() {
         List<Grant> held = new ArrayList<>();

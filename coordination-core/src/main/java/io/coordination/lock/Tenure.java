@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The period during which this process holds a lease from the store. It has one ticket and one fencing token base, and
- * serves one or more waiters in sequence.
+ * The period during which this process holds a lease from the store. It has one {@link Ticket} and one fencing token
+ * base, and serves one or more waiters in sequence.
  */
 final class Tenure {
 

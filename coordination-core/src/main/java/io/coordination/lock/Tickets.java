@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 
-/** Issues the tickets of one process in strictly increasing order. */
+/** Issues the {@linkplain Ticket tickets} of one process in strictly increasing order. */
 record Tickets(ProcessId process, HybridClock clock) {
 
     Ticket next(Moment now) {

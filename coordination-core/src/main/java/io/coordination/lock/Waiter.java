@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One acquisition and the future of its outcome. The ticket and {@code isReported} are owned by the
+ * One acquisition and the future of its outcome. The {@link Ticket} and {@code isReported} are owned by the
  * {@link ResourceLock} that created the waiter.
  */
 class Waiter extends CompletableFuture<WaitOutcome> {
