@@ -70,8 +70,9 @@ public interface Lease extends AutoCloseable {
     Lease reenter();
 
     /**
-     * Binds the lease to the calling thread until that thread closes the frame. Within the frame, acquiring the same
-     * resource re-enters the lock, and {@link DistributedLockManager#current()} returns this lease.
+     * Binds the lease to the calling thread until that thread closes the returned {@link LeaseFrame}. Within that
+     * scope, acquiring the same resource re-enters the lock, and {@link DistributedLockManager#current()} returns this
+     * lease.
      */
     LeaseFrame enter();
 

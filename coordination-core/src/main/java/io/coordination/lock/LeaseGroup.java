@@ -13,7 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Combines the leases of a {@link LockSet} into one lease, which is held only while all of them are. */
+/**
+ * Combines the leases of a {@link LockSet} into one lease, which is held only while all of them are. Entering the group
+ * opens one {@link LeaseFrame} (a scope that binds a lease to the thread) for each lease.
+ */
 final class LeaseGroup implements Lease {
     private static final List<LeaseState> STATES_BY_SEVERITY =
             List.of(LeaseState.LOST, LeaseState.RELEASED, LeaseState.AT_RISK, LeaseState.HELD);

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The {@link Lease} that a caller receives: a handle on a {@link Grant}. Re-entering a lock creates another handle on
- * the same grant, and closing the last handle releases the lock.
+ * the same grant, and closing the last handle releases the lock. Changes run as steps of the resource's
+ * {@link ResourceLock} state machine, under the lock of its {@link Stripe}.
  */
 final class LeaseHandle implements Lease {
 

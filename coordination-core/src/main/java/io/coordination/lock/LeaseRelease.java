@@ -1,4 +1,7 @@
 package io.coordination.lock;
 
-/** A request to end a ticket's acquisition, whether the ticket holds the lease or is waiting for it. */
+/**
+ * A request to end the acquisition identified by a {@link Ticket}, whether it holds the lease or is still waiting for
+ * it.
+ */
 public record LeaseRelease(Resource resource, Ticket ticket) {}

@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to acquire or renew a lease. All attempts of one acquisition have the same ticket. {@code sentAt} is
- * measured on the sender's clocks.
+ * A request to acquire or renew a lease. All attempts of one acquisition have the same {@link Ticket}, which identifies
+ * it. {@code sentAt} is measured on the sender's clocks.
  *
  * @param permit null unless the caller accepts any free permit of a lock. In that case, it is the permit that
  *     {@code resource} represents, at which the store may start searching for a free permit. The store then responds

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The store that grants leases: this JVM, a majority of the voters, a database or Redis. It is the only component that
- * decides who holds a lock.
+ * decides who holds a lock. A {@link Ticket} identifies each acquisition.
  *
  * <p>Threading: methods may be called from any thread, and the calls of one manager for one resource arrive in order. A
  * reply may be delivered on any thread, including synchronously within the call.

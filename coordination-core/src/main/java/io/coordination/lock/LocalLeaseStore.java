@@ -13,9 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory store that several managers in this JVM can share. It replies synchronously. It keeps at most a few
- * hundred unused records, or as many as were in use, and can evict them because the fencing token bases of all
- * resources come from one clock. Thread-safe.
+ * An in-memory store that several managers in this JVM can share. It replies synchronously. The number of unused
+ * records is bounded by a few hundred, or by the number that were in use if that is higher. Evicting a record is safe
+ * because the fencing token bases of all resources come from one clock. Thread-safe.
  */
 public final class LocalLeaseStore implements LeaseStore, WakeUps {
 

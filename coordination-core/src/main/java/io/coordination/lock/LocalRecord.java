@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The lease and wait queue of one resource in the in-memory store. Guarded by its own monitor. */
+/**
+ * The lease and wait queue of one resource in the in-memory store. The holder and each waiter are identified by a
+ * {@link Ticket}. Guarded by its own monitor.
+ */
 final class LocalRecord {
 
     /** How long a free lease is reserved for the first waiter once it has been woken. */

@@ -3,8 +3,8 @@ package io.coordination.lock;
 import java.util.List;
 
 /**
- * The threads of one manager that hold a lease and have been waiting for another lease for 1.5 s. Used to detect
- * deadlocks between instances.
+ * The threads of one manager that hold a lease and have been waiting for another lease for at least 1.5 s. Used to
+ * detect deadlocks between instances.
  *
  * <p>Thread-safe and non-blocking.
  */

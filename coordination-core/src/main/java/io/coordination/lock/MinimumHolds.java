@@ -71,7 +71,7 @@ final class MinimumHolds {
 
     /**
      * Returns a future that completes when the store responds to the renewal for the minimum hold, or immediately if no
-     * response is pending.
+     * response is pending. An idle grant is one whose work has ended and that is kept only for its minimum hold.
      */
     static CompletableFuture<Boolean> confirmation(Grant idleGrant) {
         StoredHold hold = idleGrant.storedHold;

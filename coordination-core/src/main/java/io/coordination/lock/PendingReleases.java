@@ -18,7 +18,7 @@ final class PendingReleases {
 
     static final CompletableFuture<Boolean> NONE_PENDING = CompletableFuture.completedFuture(true);
 
-    /** Beyond this limit, the lease that ends first is left to expire. */
+    /** Beyond this limit, the release whose lease expires first is abandoned. */
     private static final int MAX_PENDING = 16;
 
     private final Resource resource;

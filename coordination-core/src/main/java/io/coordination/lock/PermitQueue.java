@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Initially, each caller causes one search in the store. If the store does not support searches, each busy permit
  *       doubles the number of permits tried.
  *   <li>When no permit is left to try, the queue is <i>saturated</i> until it is empty. A {@link Placeholder} then
- *       waits for each permit with the first caller's ticket. As a result, any release wakes this process when it is
- *       next in line, and a local holder can hand over its lease.
+ *       waits for each permit with the first caller's {@link Ticket} (its position in the queue). As a result, any
+ *       release wakes this process when it is next in line, and a local holder can hand over its lease.
  *   <li>A grant goes to the first caller, regardless of which request obtained it.
  * </ul>
  */
@@ -237,8 +237,8 @@ final class PermitQueue {
     // ---- rules
 
     /**
-     * A caller that is configured with fewer permits must not get a higher number, and the lease must have the duration
-     * that the caller requested.
+     * Whether the caller may receive this permit. The permit number must be below the caller's limit, and the lease
+     * must have the duration that the caller requested.
      */
     private static boolean isEligible(Waiter caller, Permit permit, Duration lease) {
         return permit.number() < caller.options.permits()
@@ -277,8 +277,8 @@ final class PermitQueue {
     }
 
     /**
-     * Starts at a number derived from the ticket, so that searches rarely collide. The view may be wrong, so all
-     * permits are tried for a caller that does not wait.
+     * Starts at a number derived from the ticket, so that searches rarely collide. {@link PermitState#isProbablyFree}
+     * is only a hint, so all permits are tried for a caller that does not wait.
      */
     private @Nullable Permit nextUntriedPermit(Waiter first, Ticket ticket) {
         int limit = first.options.permits();
@@ -336,8 +336,8 @@ final class PermitQueue {
     }
 
     /**
-     * A placeholder leaves only after its first response. Otherwise, fast callers could generate requests faster than
-     * the store can serve them.
+     * Removes the placeholders that have received their first response. Removing the others too would let fast callers
+     * generate requests faster than the store can serve them.
      */
     private void removePlaceholders() {
         isSaturated = false;
@@ -361,7 +361,9 @@ final class PermitQueue {
         return searches.values().iterator().next();
     }
 
-    /** A response that takes longer than the lease is useless. */
+    /**
+     * Returns the time at which the oldest search times out. A response that takes longer than the lease is useless.
+     */
     private long searchDeadline() {
         return searches.isEmpty()
                 ? Alarm.NEVER
