@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The delay before an instance retries a job whose tick is still due. It never extends beyond the next tick. Performs
- * no I/O and is not thread-safe.
+ * The delay before an instance retries a job whose tick (scheduled execution time) is still due. The delay never
+ * extends beyond the next tick. Performs no I/O and is not thread-safe.
  */
 final class Backoff {
 

@@ -22,8 +22,8 @@ record Claim(
         Duration maximumHold) {
 
     /**
-     * A schedule id starts with its kind, so that an instance that does not have the schedule can still advance its
-     * cursor.
+     * The prefixes of schedule ids. An id starts with the kind of its schedule, so that an instance without that
+     * schedule can still advance its {@linkplain JobState#cursors cursor}.
      */
     static final String CRON = "c";
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * One scheduled call of a job. The caller invokes {@link #begin} at most once, runs the job if that returns a tick, and
- * always invokes {@link #end}. The instance does not call the job again until then.
+ * One scheduled call of a job. The caller invokes {@link #begin} at most once, runs the job if that returns a
+ * {@linkplain JobTick tick}, and always invokes {@link #end}. The instance does not call the job again until then.
  *
  * <p>The methods may be called from any thread, but not concurrently. Only {@link #begin} blocks.
  */

@@ -23,8 +23,8 @@ public sealed interface JobCallResult {
          */
         DECLINED,
         /**
-         * The call did not reach the point at which it claims its tick, so its effects are unknown. This instance waits
-         * for the next tick.
+         * The call did not reach the point at which it claims its {@linkplain JobTick tick}, so its effects are
+         * unknown. This instance waits for the next tick.
          */
         NOT_REACHED
     }

@@ -3,8 +3,8 @@ package io.coordination.job;
 import io.coordination.CoordinationException;
 
 /**
- * Thrown when a tick was due but the store did not respond. Thrown only for jobs whose {@code onStoreFailure} is
- * {@code FAIL}.
+ * Thrown when a {@linkplain JobTick tick} was due but the store did not respond. Thrown only for jobs whose
+ * {@code onStoreFailure} is {@code FAIL}.
  */
 public class JobNotStartedException extends CoordinationException {
 

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** Holds the schedules of this instance, and calls each job when one of its ticks is due. Thread-safe. */
+/**
+ * Holds the schedules of this instance, and calls each job when one of its {@linkplain JobTick ticks} is due.
+ * Thread-safe.
+ */
 public final class JobRegistry implements ScheduledJobs, AutoCloseable {
 
     /** One schedule of a job. */

@@ -6,8 +6,8 @@ import java.time.Duration;
  * The settings that control how a job runs.
  *
  * @param lease the time without a heartbeat from the running instance after which a run counts as crashed
- * @param retriesAfterCrash the number of times a tick is retried after its run has crashed, from 0 to
- *     {@value #MAXIMUM_RETRIES}
+ * @param retriesAfterCrash the number of times a {@linkplain JobTick tick} is retried after its run has crashed, from 0
+ *     to {@value #MAXIMUM_RETRIES}
  * @param catchUp the number of most recent missed ticks to catch up on, from 0 to {@value #MAXIMUM_CATCH_UP}
  * @param waitsForLock whether a cron tick remains due while the job's lock is busy
  * @param firesWithoutStore whether the job is called at its ticks even while the store is unavailable

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored state of a job, and its transitions. Immutable. A time that has never been set is {@link Instant#EPOCH}.
  *
- * @param cursors for each schedule, the time after which its next tick is looked up
+ * @param cursors for each schedule, the time after which its next {@linkplain JobTick tick} is looked up
  * @param lastCronTick the time up to which all cron ticks are consumed, so that two schedules with a common time cause
  *     only one run
  * @param running the run in progress

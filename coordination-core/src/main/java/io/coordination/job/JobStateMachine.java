@@ -17,9 +17,9 @@ import org.slf4j.Logger;
  * A pure state machine for one job on one instance. Each step receives the current time, and returns writes and job
  * calls as effects. Steps must not run concurrently.
  *
- * <p>An instance runs a tick only after its compare-and-set has stored a claim, and no claim is made while another one
- * is stored. The owner rewrites the row three times per lease. If the row remains unchanged for a full lease, any
- * instance may record the run as crashed.
+ * <p>An instance runs a {@linkplain JobTick tick} only after its compare-and-set has stored a {@link Claim}, and no
+ * claim is made while another one is stored. The owner rewrites the row three times per lease. If the row remains
+ * unchanged for a full lease, any instance may record the run as crashed.
  */
 final class JobStateMachine {
 

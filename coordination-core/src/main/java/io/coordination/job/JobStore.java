@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the state and history of each job for all instances. Its compare-and-set operation decides which instance runs
- * a tick.
+ * a {@linkplain JobTick tick}.
  *
  * <p>Implementations must be thread-safe. Calls block until the store responds or an implementation-specific timeout
  * expires. On failure they throw an unchecked exception, and any of the changes may still have been written or be

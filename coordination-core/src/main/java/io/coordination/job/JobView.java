@@ -30,8 +30,8 @@ final class JobView {
     }
 
     /**
-     * Records the row as read from the store. Time without a change counts only while this instance reads the row
-     * regularly: during an outage or a pause of all processes, the owner of a run could not have written either.
+     * Records the row as read from the store. The time without a change counts only while this instance reads the row
+     * regularly, because the owner of a run cannot write during an outage or while all processes are paused.
      */
     void onRead(@Nullable Row row, ClockReading now) {
         long storedVersion = row == null ? 0 : row.version();

@@ -242,7 +242,10 @@ final class JobWorker {
         }
     }
 
-    /** Completes the futures of stored run ends, discards removed jobs, and returns the time until the next round. */
+    /**
+     * Completes the futures of runs whose outcome has been stored or could not be stored, discards removed jobs, and
+     * returns the time until the next round.
+     */
     private long finishRound(List<Runnable> callbacks, ClockReading now) {
         unwrittenEnds
                 .entrySet()

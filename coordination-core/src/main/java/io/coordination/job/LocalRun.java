@@ -4,7 +4,10 @@ import io.coordination.job.JobRun.Outcome;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A claim of this instance, from its start until its end has been stored. Performs no I/O and is not thread-safe. */
+/**
+ * A run of a job on this instance, from the moment that it {@linkplain Claim claims} its tick until its outcome has
+ * been stored. Performs no I/O and is not thread-safe.
+ */
 final class LocalRun {
 
     final Claim claim;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the ticks of a schedule after a given time. */
+/** Finds the ticks (execution times) of a schedule after a given time. */
 final class TickSequence {
 
     private final Function<Instant, @Nullable Instant> nextTickFunction;

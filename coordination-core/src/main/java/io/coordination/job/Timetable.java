@@ -20,8 +20,8 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One instance's schedules for a job, and the rules that determine which ticks are due. Performs no I/O and is not
- * thread-safe.
+ * One instance's schedules for a job, and the rules that determine which {@linkplain JobTick ticks} are due. A cursor
+ * is the stored time after which the next tick of a schedule is looked up. Performs no I/O and is not thread-safe.
  */
 final class Timetable {
 

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner's view of an attempt, which is one execution of a durable operation with its nested steps. A pure state
- * machine: it is notified of writes and reads, and decides which rollbacks may run and how the attempt is closed. The
- * owner never undoes a step that may be part of a committed success, and tracks every step that has begun until it is
- * kept or undone.
+ * The state of an attempt, as seen by the process that runs it (its owner). An attempt is one execution of a durable
+ * operation with its nested steps. A pure state machine: it is notified of writes and reads, and decides which
+ * rollbacks may run and how the attempt is closed. The owner never undoes a step that may be part of a committed
+ * success, and tracks every step that has begun until it is kept or undone.
  */
 final class Attempt {
 
@@ -49,6 +49,8 @@ final class Attempt {
     }
 
     /**
+     * A step that kept running after the attempt was taken over.
+     *
      * @param usesAttemptId whether the step's body has read the attempt id, in which case its rollback cannot affect a
      *     later attempt
      */

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Performs the final write for each attempt that has ended in this process. It retries indefinitely, because no other
- * instance touches the attempts of a live owner. The backlog is bounded, because no attempt begins while the journal is
- * unavailable. Thread-safe.
+ * Performs the final write for each {@linkplain Attempt attempt} that has ended in this process. It retries
+ * indefinitely, because no other instance touches the attempts of a live owner. The backlog is bounded, because no
+ * attempt begins while the journal is unavailable. Thread-safe.
  */
 final class AttemptCloser {
 

@@ -12,9 +12,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The locks of a running attempt: the locks of its operations, and the innermost lock enclosing each operation. All of
- * them stay held until the attempt ends, because the next holder undoes any open attempt. The executor retains the
- * operations' own locks. Thread-safe.
+ * The locks of a running {@linkplain Attempt attempt}: the locks of its operations, and the innermost lock enclosing
+ * each operation. All of them stay held until the attempt ends, because the next holder undoes any open attempt. The
+ * executor retains the operations' own locks. Thread-safe.
  */
 final class AttemptLocks {
 

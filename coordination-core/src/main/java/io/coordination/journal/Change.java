@@ -2,7 +2,7 @@ package io.coordination.journal;
 
 import org.jspecify.annotations.Nullable;
 
-/** A write to one step. It is skipped if the step no longer exists. */
+/** A write to one step of a durable operation in the journal. It is skipped if the step no longer exists. */
 public record Change(Intent step, Kind kind) {
 
     /** The kinds of change. All except {@link #UNDONE} also detach the step from its locks. */

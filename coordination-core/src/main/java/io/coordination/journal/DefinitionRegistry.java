@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable operations registered on this instance, and the names of the locks under which an attempt may be open.
- * Thread-safe.
+ * The durable operations registered on this instance, and the names of the locks under which an {@linkplain Attempt
+ * attempt} may be open. Thread-safe.
  */
 final class DefinitionRegistry {
 

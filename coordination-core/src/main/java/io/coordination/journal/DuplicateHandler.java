@@ -11,8 +11,8 @@ import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits the intent of a call unless an earlier call has the same id. In that case, it returns the stored result,
- * waits for that result, or rejects the call.
+ * Commits the {@link Intent} of a call unless an earlier call has the same id. In that case, it returns the stored
+ * result, waits for that result, or rejects the call.
  */
 record DuplicateHandler(
         InterceptedCall call, DurableDefinition definition, RunningAttempt attempt, JournalComponents components) {
