@@ -11,12 +11,16 @@ sealed interface Admission {
     /** No operation was submitted, because the new operation has the same id as {@code other} and shares its result. */
     record Joined(OperationHandle<?> other) implements Admission {}
 
-    /** A nested operation cannot start until this wait has ended. */
+    /**
+     * A nested operation cannot start until the given blocker, a key or another operation, is released or has finished.
+     */
     record Blocked(Wait blocker) implements Admission {}
 
     /**
-     * The submission was refused and nothing changed. The path contains the ids along a cycle, or the two ids of an
-     * unknown dependency.
+     * The submission was refused and nothing changed.
+     *
+     * @param turn the scheduling state of the refused operation
+     * @param path the ids along a cycle or, for an unknown dependency, the ids of the operation and of that dependency
      */
     record Refused(Turn turn, OperationRejectedException.Reason reason, List<String> path) implements Admission {}
 }

@@ -218,8 +218,8 @@ final class CallRunner {
         }
 
         /**
-         * Once the caller has been notified of a cancellation, its thread is released and the remaining steps run on a
-         * worker.
+         * If the caller has already been notified of a cancellation, moves the remaining steps to a worker so that the
+         * caller's thread can return.
          */
         private @Nullable Step offloadIfCallerReleased(@Nullable Step nextStep) {
             boolean isCallerReleased = !isOnWorker && call.outer == null && call.cancellation != null;

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks, for each thread, which operation it is running and which operations participate in its transactions. */
+/**
+ * Tracks, for each thread, which operation it is running and which operations participate in its transactions. A
+ * {@link Turn} is the scheduling state of one operation.
+ */
 final class CallingThreadRegistry {
 
     private final StepLock stepLock;

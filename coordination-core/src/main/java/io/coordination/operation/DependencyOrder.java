@@ -48,7 +48,7 @@ final class DependencyOrder {
         if (remaining.isEmpty()) {
             return List.of();
         }
-        // Each remaining node depends on another remaining node, so this walk must revisit one
+        // Each remaining node depends on another remaining node, so following the dependencies must revisit a node
         List<String> path = new ArrayList<>();
         Map<String, Integer> positions = new HashMap<>();
         String current = remaining.keySet().iterator().next();

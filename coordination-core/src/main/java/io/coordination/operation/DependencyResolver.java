@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Releases or skips the operations that depend on a finished operation. */
+/**
+ * Releases or skips the operations that depend on a finished operation. Each operation is represented by its
+ * {@link Turn}.
+ */
 record DependencyResolver(OperationRegistry registry) {
 
     /**

@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the effects of a {@link OperationLifecycle} step. The methods are called during the step, and the effects are applied
- * afterwards.
+ * Collects the effects of an {@link OperationLifecycle} step. The methods are called during the step, and the effects
+ * are applied afterwards. Each operation is represented by its {@link Turn}.
  */
 interface LifecycleEffects {
 
@@ -34,7 +34,7 @@ interface LifecycleEffects {
     /** Called when there has been no progress for a while although operations are queued. */
     void onStalled(Duration since, Moment now);
 
-    /** Called, at most once, when an operation has waited a long time for nothing but an execution slot. */
+    /** Called, at most once, when an operation that is ready to run has waited a long time for an execution slot. */
     void onSlotShortage();
 
     void wakeAt(long nanos);

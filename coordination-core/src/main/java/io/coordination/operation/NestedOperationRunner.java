@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs nested operations in the execution slot of their enclosing operation. */
+/**
+ * Runs nested operations in the execution slot of their enclosing operation. The scheduler represents each operation as
+ * a {@link Turn}.
+ */
 record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, TurnLender lender, CallRunner runner) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");

@@ -49,7 +49,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         boolean beginCommit(OperationCall<?> call);
 
         /**
-         * Retains the id of a finished operation that has been exposed, because other operations may now depend on it.
+         * Retains the id of a finished operation after that id was exposed to the application, because other operations
+         * may now depend on it.
          */
         void retainId(Turn finished, OperationOutcome outcome);
     }
@@ -61,7 +62,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     /** The outcome, for waiting threads. Callers cannot attach stages to it, so completing it never runs user code. */
     private final CompletableFuture<T> outcomeFuture = new CompletableFuture<>();
-    /** Created on demand, as is {@code settled}. */
+    /** Created on demand, like {@code settled}. */
     private volatile @Nullable ResultFuture<T> result;
 
     private volatile @Nullable ResultFuture<OperationReport> settled;
@@ -76,7 +77,10 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     @Nullable
     UntrackedWaitDetector untrackedWaitDetector;
 
-    /** Stops listening for the completion of the transaction in which the body runs, or null if there is none. */
+    /**
+     * Unregisters the listener for the completion of the transaction in which the body runs. Null if there is no such
+     * transaction.
+     */
     @Nullable
     Runnable unregisterTransaction;
 

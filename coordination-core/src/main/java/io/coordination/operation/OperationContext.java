@@ -61,7 +61,7 @@ public interface OperationContext {
      * for each segment of an asynchronous body that moves between threads, such as a coroutine. Operations that the
      * thread starts in the meantime are nested in this one.
      *
-     * @return an action that reverts this, which must be run on the same thread
+     * @return an action that detaches the operation again; it must be run on the same thread
      */
     default Runnable attach() {
         return () -> {};

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface OperationInterceptor {
 
-    /** Belongs to an {@link Operation} and creates an interceptor for each call. */
+    /** Creates an interceptor for each call of the {@link Operation} on which it is set. */
     interface Factory {
 
         /** Called on the body's thread once the call has its execution slot and its lease. */

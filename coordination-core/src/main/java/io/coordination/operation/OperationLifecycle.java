@@ -11,10 +11,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives operations from submission to completion. {@link TurnScheduler} decides which operation runs next,
- * {@link OperationRun} tracks the progress of that operation, and this class connects the two. It is a pure state
- * machine that receives the time and emits {@link LifecycleEffects}. Each caller is notified of exactly one outcome, each
- * operation ends once, and its execution slot is released once.
+ * Drives operations, each represented by a {@link Turn}, from submission to completion. {@link TurnScheduler} decides
+ * which operation runs next, {@link OperationRun} tracks the progress of that operation, and this class connects the
+ * two. It is a pure state machine that receives the time and emits {@link LifecycleEffects}. Each caller is notified of
+ * exactly one outcome, each operation ends once, and its execution slot is released once.
  */
 final class OperationLifecycle {
 
