@@ -13,7 +13,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Indexes all unfinished operations by id, queue position and expiry time, and retains the ids of finished operations.
+ * Indexes all unfinished operations (each represented by a {@link Turn}) by id, queue position and expiry time, and
+ * retains the ids of finished operations.
  */
 final class OperationRegistry {
 

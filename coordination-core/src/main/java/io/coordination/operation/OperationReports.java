@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the reports, statuses and counts that callers and observers receive. */
+/**
+ * Creates the reports, statuses and counts that callers and observers receive from the executor's internal record of an
+ * operation ({@link Turn}).
+ */
 final class OperationReports {
 
     private OperationReports() {}

@@ -10,8 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks an operation from the moment it starts. A pure state machine: it receives events and returns the next action.
- * An outcome never changes once decided, and nothing is rolled back while the body is running.
+ * Tracks an operation ({@link Turn}) from the moment it starts. A pure state machine: it receives events and returns
+ * the next action. An outcome never changes once decided, and nothing is rolled back while the body is running.
  */
 final class OperationRun {
 

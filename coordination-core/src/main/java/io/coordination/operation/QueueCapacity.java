@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Enforces the queue capacity for each priority, and selects operations to evict in favor of higher-priority ones. */
+/**
+ * Enforces the queue capacity for each priority, and selects queued operations ({@link Turn}s) to evict in favor of
+ * higher-priority ones.
+ */
 record QueueCapacity(OperationRegistry registry, DependencyResolver dependents) {
 
     /**

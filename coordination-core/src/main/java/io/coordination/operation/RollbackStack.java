@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rollbacks of one operation, run in reverse order of completion. Tracks which rollback is running, and how each
- * has ended.
+ * The rollbacks of one operation ({@link Turn}), run in reverse order of completion. Tracks which rollback is running,
+ * and how each has ended.
  */
 final class RollbackStack {
 

@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason why an operation is skipped.
+ * The reason why an operation ({@link Turn}) is skipped.
  *
- * @param skippedDependency the dependency that was skipped before this operation; null if the operation depends directly on
- *     {@code cause}
+ * @param skippedDependency the dependency that was skipped before this operation; null if the operation depends
+ *     directly on {@code cause}
  * @param cause the id of the operation that did not succeed
  */
 record SkipCause(Turn turn, @Nullable SkipCause skippedDependency, String cause, Completion ending) {

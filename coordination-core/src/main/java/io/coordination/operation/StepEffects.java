@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The effects of one step, which are collected under the executor's lock and applied after it is released. User code
- * runs on other threads, so applying the effects never waits for it.
+ * The effects of one step (a state transition of an operation's {@link Turn}), which are collected under the executor's
+ * lock and applied after it is released. User code runs on other threads, so applying the effects never waits for it.
  */
 final class StepEffects implements LifecycleEffects {
 

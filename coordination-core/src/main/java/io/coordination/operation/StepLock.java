@@ -103,7 +103,7 @@ final class StepLock {
      * Waits for a progress signal and returns the remaining time. The caller must hold the lock, which is released
      * during the wait.
      */
-    @SuppressWarnings("WaitNotInLoop") // callers loop
+    @SuppressWarnings("WaitNotInLoop") // callers wait in a loop
     long awaitProgress(long nanos) throws InterruptedException {
         waiterCount++;
         try {
