@@ -7,9 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A calling thread whose transactions have operations ({@link Turn}s) participating in them. The keys of these
- * operations remain held until the transactions have completed. Later operations on the same thread share these keys,
- * and operations on other threads wait for them. Guarded by the executor's lock.
+ * A calling thread that runs operations ({@link Turn}s) inside its transactions. The keys of these operations remain
+ * held until the transactions have completed. Later operations on the same thread share these keys, and operations on
+ * other threads wait for them. Guarded by the executor's lock.
  */
 final class TransactionalCaller {
 
