@@ -3,7 +3,7 @@ package io.coordination.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The invocation of a listener that runs on every instance for a message. For internal use only.
+ * The invocation of a broadcast listener (one that runs on every instance) for a message. For internal use only.
  *
  * @param message the message id, whose string form is the same on all instances
  */

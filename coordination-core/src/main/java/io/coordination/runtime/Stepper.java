@@ -10,8 +10,8 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives a pure state machine: runs its steps one at a time, passes each the current time, and runs their effects
- * afterwards in step order.
+ * Drives a pure state machine: runs its steps (state transitions) one at a time, passes each the current time, and runs
+ * their side effects afterwards in step order.
  *
  * <p>Thread-safe. Steps must not block.
  */

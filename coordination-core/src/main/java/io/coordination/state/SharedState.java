@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The state of one entity in a store that other instances also modify. Each write specifies the version that it
- * replaces. Used only while holding the state machine's lock.
+ * The state of one entity in a store that other instances also modify. Each write specifies the stamp (a value unique
+ * to each write) of the state that it replaces. Used only while holding the state machine's lock.
  */
 final class SharedState<S, E> {
 
@@ -35,7 +35,7 @@ final class SharedState<S, E> {
 
     private static final SecureNonces NONCES = new SecureNonces();
 
-    /** Tests whether another instance's definition has not been reported yet. */
+    /** Tests whether another instance's differing definition still has to be logged. */
     private final Predicate<String> shouldReport;
 
     private final SharedStateStore store;
@@ -305,8 +305,8 @@ final class SharedState<S, E> {
     }
 
     /**
-     * Writes the state first. If the other instance was merely slow, either its change is rejected later, or this write
-     * is rejected and nothing is undone here.
+     * Recovers the change recorded in the marker row. The state row is rewritten first: if the other instance was only
+     * slow, either its change is rejected later, or this write is rejected and nothing is undone here.
      */
     private void recoverMarker(SharedState<S, E> markerRow) throws Exception {
         Pending pending = pending();

@@ -19,10 +19,10 @@ public interface SharedStateStore {
     StoredState load(String machine, String key) throws Exception;
 
     /**
-     * Atomically writes {@code next} and returns whether it was written. The write succeeds if the stored stamp equals
-     * the expected stamp, which is empty if nothing is stored, and the stored token is not larger than the token of
-     * {@code next}. A token of 0 is always accepted and does not replace a larger token. Throws an exception if the
-     * store does not respond.
+     * Atomically writes {@code next} and returns whether it was written. The write succeeds if the stored stamp (a
+     * value unique to each write) equals the expected stamp, which is empty if nothing is stored, and the stored token
+     * is not larger than the token of {@code next}. A token of 0 is always accepted and does not replace a larger
+     * token. Throws an exception if the store does not respond.
      */
     boolean replace(String machine, String key, String expected, StoredState next) throws Exception;
 

@@ -131,7 +131,7 @@ public final class StateManagers implements AutoCloseable {
             return maximumWaiting(value);
         }
 
-        /** Sets how long a request waits for its turn before it is rejected. The default is 30 s. */
+        /** Sets how long a request waits for earlier requests before it is rejected. The default is 30 s. */
         public Builder waitAtMost(Duration value) {
             if (Objects.requireNonNull(value, "waitAtMost").isNegative()) {
                 throw new IllegalArgumentException("waitAtMost must not be negative, but was " + value + ".");

@@ -88,7 +88,7 @@ final class StateNames<S> {
         return digests.keySet().stream().filter(predicate).findFirst().orElse(null);
     }
 
-    // ---- source code names
+    // ---- names of values
 
     /** Returns a name that is the same on every instance, or null if the value has no name. */
     static @Nullable String nameOf(Object value) {

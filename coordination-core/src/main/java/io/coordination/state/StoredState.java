@@ -33,7 +33,7 @@ public record StoredState(
      * A change whose actions have begun.
      *
      * @param to the target state
-     * @param left the remaining time; once it has run out, the instance that began the actions is considered dead
+     * @param left the remaining time; once it has elapsed, the instance that began the actions is considered dead
      */
     public record Pending(String to, Duration left) {
 
