@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param to the requested state; null if no transition was found
  * @param event the event as text; null if the request specified the target state
  * @param version the version of the state after the request
- * @param took the duration, which is the time spent in its conditions, actions and rollbacks
+ * @param took the time spent in the conditions, actions and rollbacks
  * @param cause the class and message of the exception; null if there was none
  */
 public record TransitionRecord<S>(

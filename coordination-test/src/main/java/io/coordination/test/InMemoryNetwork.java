@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 /**
  * A network within one JVM. Instances connect to each other at the addresses that it assigns, and each connection (a
  * {@link Pipe}) delivers frames in order, with a delay and a bandwidth limit in each direction. With
- * {@link VirtualTime}, the test controls everything that happens. With the system clock and scheduler, it serves as a
- * loopback network for several instances in one JVM. Thread-safe.
+ * {@link VirtualTime}, the test controls all timing. With the system clock and scheduler, it serves as a loopback
+ * network for several instances in one JVM. Thread-safe.
  */
 public final class InMemoryNetwork {
 
