@@ -121,7 +121,8 @@ final class PeerNode {
         if (supersededBy != null) {
             return;
         }
-        // A voter confirms a Free even for a process whose requests it rejects
+        // A voter confirms a Free (release) message even if it refuses the sender's requests, so a confirmation does
+        // not clear the refusal
         if ((message instanceof OfVoter response && !response.confirmsFree()) || message instanceof State) {
             requester.requestSender.refusals.remove(from.nodeId());
         }
@@ -215,7 +216,7 @@ final class PeerNode {
         return voter;
     }
 
-    // ---- steps
+    // ---- internal steps
 
     private Voter voter(Recovery.Mode recoveryMode, Moment now) {
         long floor = voter == null ? ceiling.floor() : Math.max(ceiling.floor(), voter.highestFloor());
@@ -272,7 +273,7 @@ final class PeerNode {
     /**
      * Returns the corrected time, after checking for a suspension. If the wall clock has run ahead of the monotonic
      * clock, the machine was suspended or restored to an earlier state, and this process may have lost grants, leases
-     * and messages. The monotonic time is then advanced by the gap, so that no stamp is reused.
+     * and messages. The monotonic time is then advanced by the gap, so that no request timestamp is reused.
      */
     private Moment correctForSuspension(Moment clockReading) {
         Moment now = corrected(clockReading);

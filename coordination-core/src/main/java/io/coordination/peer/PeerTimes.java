@@ -6,10 +6,11 @@ import java.time.Duration;
  * The timing parameters of the protocol, in nanoseconds. Safety depends only on {@link #exclusion} and
  * {@link #quarantine}.
  *
- * @param exclusionPerMille the time for which a voter excludes others, in thousandths of the lease on which the holder
- *     relies
+ * @param exclusionPerMille how long a voter refuses other processes after a grant, in thousandths of the holder's lease
+ *     duration
  * @param margin the safety margin by which a claim ends before its lease expires
- * @param retry the delay before an {@code Ask} without a response is retried; it doubles, up to four times this value
+ * @param retry the delay before an unanswered lease request ({@code Ask}) is retried; it doubles, up to four times this
+ *     value
  * @param reservation how long a free lease is reserved for a process whose fencing token base is stale, or for a named
  *     successor
  * @param recordRetention how long a voter retains the record of an unused resource

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending responses of a claim to the lock manager. Each call receives one response, as soon as the votes determine
- * it.
+ * The responses that a {@link Claim} (a requested or held lease) still owes the lock manager. Each call receives one
+ * response, as soon as the votes determine it.
  */
 final class PendingReplies {
 

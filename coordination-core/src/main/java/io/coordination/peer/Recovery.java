@@ -14,9 +14,9 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers a voter that has lost its state, so that it can vote again. The voter either reads what it may have granted
- * from enough other voters, or waits until all of that has expired, or, if allowed, observes that all voters are
- * restarting.
+ * Recovers a voter that has lost its state, so that it can vote again. There are three ways: the voter reads its
+ * possible earlier grants from enough other voters, it waits until those grants have expired, or, if allowed, it
+ * detects that all voters are restarting (a cold start).
  */
 final class Recovery {
 
@@ -156,7 +156,7 @@ final class Recovery {
             return;
         }
         responses.entrySet().removeIf(entry -> isSuperseded(entry.getKey(), entry.getValue()));
-        // This many responses include a voter from every quorum that this voter was part of
+        // Any set of this many voters overlaps every quorum that this voter was part of
         if (mode != Mode.WAIT
                 && findAdoptableResponses().size() >= context.group().blockingMinoritySize()) {
             recovered = true;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Timestamps and sends the requests of all claims of one process. */
+/** Timestamps and sends the requests of all {@link Claim claims} (requested or held leases) of one process. */
 final class RequestSender {
 
     final PeerContext context;
@@ -43,8 +43,8 @@ final class RequestSender {
     }
 
     /**
-     * Returns a strictly increasing stamp. It may run ahead of the clock by one nanosecond for each stamp issued within
-     * a single clock tick.
+     * Returns a strictly increasing request timestamp. It may run ahead of the clock by one nanosecond for each
+     * timestamp issued within a single clock tick.
      */
     Moment nextStamp(Moment now) {
         lastStamp = Math.max(lastStamp + 1, now.nanos());

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requesting side of the protocol. Tracks the claims of one process, and removes a claim once its resource is
- * neither requested nor held.
+ * The requesting side of the protocol. Tracks the {@link Claim claims} (requested or held leases) of one process, and
+ * removes a claim once its resource is neither requested nor held.
  */
 final class Requester {
 

@@ -11,14 +11,19 @@ final class Vote {
 
     final String voter;
 
-    /** The request stamp from which the grant's validity is measured, or null if there is no grant. */
+    /**
+     * The request timestamp that the voter echoed in its grant, or null if there is no grant. The grant's validity is
+     * measured from this time.
+     */
     @Nullable
     Moment echo;
 
     long incarnation;
     long tokenBase;
 
-    /** The stamp at which the claim last yielded this voter's grant. Grants for older stamps no longer count. */
+    /**
+     * The timestamp at which the claim last returned this voter's grant. Grants for older timestamps no longer count.
+     */
     long yieldedAt = Long.MIN_VALUE;
 
     boolean hasOtherWaiters;

@@ -30,8 +30,8 @@ final class Voter {
     static final int MAX_RESOURCES = State.MAX_PARTS * StateParts.MIN_LEASES_PER_PART;
 
     /**
-     * The maximum number of requests that wait for the ceiling to be stored. Further requests are dropped, and their
-     * senders retry.
+     * The maximum number of requests that wait for the token ceiling (the persisted upper bound on fencing tokens) to
+     * be stored. Further requests are dropped, and their senders retry.
      */
     private static final int MAX_PENDING_REQUESTS = 1_000;
 
@@ -142,7 +142,7 @@ final class Voter {
 
     /**
      * Sends the known leases to a recovering voter. Records that voter's new incarnation first, so that every later
-     * grant carries it.
+     * grant includes it.
      */
     void read(ProcessId from, Read read, Moment now) {
         context.knownIncarnations().record(from.nodeId(), from.incarnation());

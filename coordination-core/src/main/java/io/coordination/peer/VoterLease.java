@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner null if a recovering voter received two different owners, in which case the lease excludes all processes
  *     until it expires
- * @param echo the owner's newest granted stamp
+ * @param echo the timestamp of the owner's latest granted request, which the voter echoes in its responses
  * @param base the fencing token base, or {@link #UNKNOWN} if the lease was learned from another voter
  * @param until the expiry time, on this voter's monotonic clock
  */

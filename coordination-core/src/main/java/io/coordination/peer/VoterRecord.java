@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A voter's record for one resource: the granted lease, the wait queue, and the token floor. A live lease of another
- * process is never replaced, and refusing is always safe. The rules are described in {@code docs/peer-leases.md}.
+ * process is never replaced, and refusing is always safe. A tenure is the period from one acquisition of the lease to
+ * its release, and a ticket is a request's position in the queue. The rules are described in
+ * {@code docs/peer-leases.md}.
  */
 final class VoterRecord {
 
@@ -230,7 +232,8 @@ final class VoterRecord {
         if (reservedFor != null && reservedUntil <= now.nanos()) {
             reservedFor = null;
         }
-        // Also purge while the lease is held, because a dead head entry would hide the remaining waiters from the owner
+        // Also purge while the lease is held, because an expired first entry would hide the remaining waiters from the
+        // owner
         queue.removeIf(entry -> entry.expiresAt <= now.nanos());
     }
 
@@ -255,7 +258,8 @@ final class VoterRecord {
             }
             queue.remove(entry);
             reservedFor = null;
-            // This grant is not a direct response, so it echoes the last stamp that this voter received from the waiter
+            // This grant is not a direct response, so it echoes the last timestamp that this voter received from the
+            // waiter
             grant(entry.owner, entry.ticket, entry.stamp, entry.tokenBase, entry.leaseNanos, now);
             notifyHeadIfStale();
             return;

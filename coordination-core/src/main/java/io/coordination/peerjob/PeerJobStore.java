@@ -192,7 +192,8 @@ public final class PeerJobStore implements JobStore {
             if (node.isInUse()
                     && change.linked() != null
                     && snapshot.reachable().contains(voter)) {
-                // A voter without its own jobs starts copying when it receives the first body, even an empty one
+                // A voter that has no jobs of its own starts copying when it receives its first message bundle, even an
+                // empty one
                 getOrCreateOutgoingQueue(voter);
             }
         });

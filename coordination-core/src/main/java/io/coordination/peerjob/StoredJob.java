@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One job as stored by a voter.
+ * One job as stored by a voter. A ballot is a Paxos proposal number.
  *
  * @param promised the lowest ballot that the voter accepts
  * @param accepted the ballot with which the remaining fields were accepted
