@@ -16,8 +16,8 @@ enum Exemption {
     },
 
     /**
-     * Wall clocks differ by more than the configured limit, and a voter without a data directory has lost its fencing
-     * token floors.
+     * Wall clocks differ by more than the configured limit, and a voter without a data directory has lost its floors
+     * (the lower bounds for its fencing tokens).
      */
     WALL_CLOCKS(false, true) {
         @Override

@@ -28,7 +28,7 @@ final class FencedRegister {
         return true;
     }
 
-    @SuppressWarnings("ReferenceEquality") // a lease is a handle, not a value
+    @SuppressWarnings("ReferenceEquality") // leases are compared by identity
     private static boolean isSame(Lease first, Lease second) {
         return first == second;
     }

@@ -87,8 +87,8 @@ final class HistoryChecker {
     }
 
     /**
-     * Closes a lease and records its release. Closing a lease that was already lost does not release it, so its outcome
-     * stays open in the history.
+     * Closes a lease and records its release. If the lease was already lost, no release is recorded, so its outcome
+     * stays unknown in the history.
      */
     void close(Lease lease) {
         boolean isHeld = lease.state() == LeaseState.HELD || lease.state() == LeaseState.AT_RISK;

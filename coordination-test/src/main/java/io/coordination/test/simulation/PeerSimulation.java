@@ -17,7 +17,7 @@ public final class PeerSimulation {
     private static final long GRANT_NANOS = SimulatedNodes.GRANT_DURATION_NANOS;
     private static final long FAULT_PHASE_NANOS = 40 * GRANT_NANOS;
 
-    /** Enough time to serve all waiters in turn, after the leases of dead processes have expired. */
+    /** Enough time to serve all waiters one after another, once the leases of dead processes have expired. */
     private static final long RECOVERY_PHASE_NANOS = 60 * GRANT_NANOS;
 
     /** Voters retain unused records for up to four times the clock difference after the lease has expired. */

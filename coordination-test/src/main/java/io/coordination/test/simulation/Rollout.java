@@ -54,8 +54,8 @@ final class Rollout {
     }
 
     /**
-     * Removes the previous list from the settings, so that instances that start from now on may again recover by
-     * reading the state of other voters.
+     * Removes the previous list from the settings, so that instances started afterwards can recover by reading the
+     * state of other voters again.
      */
     void complete() {
         previousVoters = voters;

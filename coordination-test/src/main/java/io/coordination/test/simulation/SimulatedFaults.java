@@ -3,7 +3,7 @@ package io.coordination.test.simulation;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Injects the faults of a run. */
+/** Injects random faults into a simulation run. */
 final class SimulatedFaults {
 
     private static final long NANOS_PER_MILLI = 1_000_000;

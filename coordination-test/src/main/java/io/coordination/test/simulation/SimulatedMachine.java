@@ -29,7 +29,7 @@ final class SimulatedMachine implements TimeSource, Scheduler {
      * Creates a machine.
      *
      * @param rate the nanoseconds that pass on its monotonic clock per nanosecond of simulation time
-     * @param wallOffsetMicros how far its wall clock, which is synchronized with the others, is ahead
+     * @param wallOffsetMicros the offset of its wall clock from simulation time; the wall clock does not drift
      */
     SimulatedMachine(EventQueue eventQueue, double rate, long wallOffsetMicros) {
         this.eventQueue = eventQueue;

@@ -149,7 +149,10 @@ final class SimulatedNodes {
         }
     }
 
-    /** If two processes of an instance are running, either may have the link. */
+    /**
+     * Returns the process that receives the message. If two processes of an instance are running, either may have the
+     * link.
+     */
     private @Nullable SimulatedProcess recipientOf(Envelope envelope) {
         SimulatedProcess newest = newestProcesses.get(envelope.to());
         SimulatedProcess olderProcess = olderProcesses.get(envelope.to());
