@@ -33,7 +33,7 @@ final class CrashBenchmark {
         try (Survivor survivorWithoutLock = new Survivor(servers, "takeover", DEFAULT_CONCURRENCY);
                 Survivor survivorWithLock = new Survivor(servers, "takeover_lock", DEFAULT_CONCURRENCY)) {
             for (int round = 0; round < rounds; round++) {
-                // Each round kills at a different point between two renewals
+                // Each round kills the process at a different point between two lease renewals
                 long pause = RENEWAL_MILLIS * round / rounds;
                 crash(survivorWithoutLock, Victim.Method.WITHOUT_LOCK, pause);
                 crash(survivorWithLock, Victim.Method.WITH_LOCK, pause);

@@ -53,7 +53,7 @@ public final class RecoverySuite {
 
     private static Set<Implementation> implementations(Map<String, String> environment) {
         Set<Implementation> implementations = EnumVariables.parse(environment, "CONTENDERS", Implementation.class);
-        // Always included, because each table shows ratios to it
+        // The plain transaction is always included, because it is the baseline for the ratios in each table
         implementations.add(Implementation.PLAIN);
         return implementations;
     }

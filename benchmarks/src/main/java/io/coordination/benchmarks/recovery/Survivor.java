@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An instance in this JVM that undoes the operations of successive {@link Victim}s. Not thread-safe. */
+/**
+ * An instance in this JVM that rolls back the operations of successive killed processes ({@link Victim}s). Not
+ * thread-safe.
+ */
 final class Survivor implements AutoCloseable {
 
     private static final String CONCURRENCY_PROPERTY = "coordination.operations.concurrency=";

@@ -76,8 +76,8 @@ final class Throughput {
     }
 
     /**
-     * Runs trials until the JIT compiler is idle. On two cores, it uses a third of the CPU for up to a minute, which
-     * slows the implementation under test.
+     * Runs trials until the JIT compiler is idle. On two cores, the compiler uses a third of the CPU for up to a
+     * minute, which slows the implementation under test.
      */
     private void warmUp(Shop shop, Implementation implementation, List<Workload> workloads) throws Exception {
         CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();

@@ -18,8 +18,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Measures subjects in interleaved rounds, with one fork per subject in each round, so that a change in the speed of
- * the machine affects all of them equally.
+ * Measures the compared implementations ({@link Subject}s) in interleaved rounds, with one fork per subject in each
+ * round, so that a change in the speed of the machine affects all of them equally.
  */
 final class RoundRunner {
 

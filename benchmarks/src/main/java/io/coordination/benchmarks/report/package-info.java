@@ -1,4 +1,4 @@
-/** Runs subjects in interleaved rounds and writes tables of ratios. */
+/** Runs the compared implementations in interleaved rounds, and writes tables of their ratios. */
 @NullMarked
 package io.coordination.benchmarks.report;
 

@@ -4,7 +4,7 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
-/** An application with Actuator and one bean. */
+/** The baseline application: Actuator and one bean, without the starter. */
 @SpringBootConfiguration
 @EnableAutoConfiguration
 public class BareApplication {
