@@ -1,5 +1,5 @@
 /**
- * Benchmarks for broadcasting to all other instances: in causal order, over bare links, and with JGroups. The entry
+ * Benchmarks for broadcasting to all other instances: in causal order, over raw links, and with JGroups. The entry
  * point is {@code MessagesSuite}.
  */
 @NullMarked

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** Reports the memory and time that queued operations and their dependencies cost. */
+/** Reports the memory and time cost of queued operations and their dependencies. */
 final class FootprintTables {
 
     private static final int CAPACITY = 200_000;

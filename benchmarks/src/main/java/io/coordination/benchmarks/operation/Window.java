@@ -25,8 +25,8 @@ public class Window {
     }
 
     /**
-     * Submits a new task and awaits the oldest pending task. The first call of an iteration fills the window. As a
-     * result, an iteration runs as many tasks as it counts.
+     * Submits a new task and awaits the oldest pending task. The first call of an iteration fills the window, so that
+     * each counted call corresponds to one completed task.
      */
     void advance(WorkerQueue queue, Body body) throws InterruptedException, ExecutionException {
         while (pending.size() < size) {

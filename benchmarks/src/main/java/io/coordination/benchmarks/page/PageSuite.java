@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Measures the page's overview with 50 instances and 10,000 locks. */
+/** Measures the overview of the status page with 50 instances and 10,000 locks. */
 public final class PageSuite {
     private static final int INSTANCES = 50;
     private static final int LOCKS = 10_000;

@@ -1,4 +1,4 @@
-/** Benchmarks of the page that shows all instances. */
+/** Benchmarks of the status page that shows all instances. */
 @NullMarked
 package io.coordination.benchmarks.page;
 

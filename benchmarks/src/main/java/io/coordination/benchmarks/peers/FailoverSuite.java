@@ -127,7 +127,7 @@ public final class FailoverSuite {
         Members(ElectionImplementation implementation, String address) throws IOException, InterruptedException {
             this.implementation = implementation;
             this.address = address;
-            // Start them concurrently, because voters that are all new wait for each other.
+            // Start the processes concurrently, because voters that start for the first time wait for each other.
             List<Thread> starterThreads = new ArrayList<>();
             ChildProcess[] started = new ChildProcess[MEMBERS];
             for (int i = 0; i < MEMBERS; i++) {

@@ -17,7 +17,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.zookeeper.ZooKeeper;
 import org.redisson.Redisson;
 
-/** Runs the lock comparison, and measures the product's network traffic and memory use. */
+/** Runs the lock comparison, and measures the starter's network traffic and memory use. */
 public final class PeersSuite {
 
     private static final int CLIENT_COUNT = 8;
