@@ -29,8 +29,8 @@ final class HeldLeasesMeasurement implements Measurement {
     private final LockOptions options;
 
     /**
-     * An iteration shorter than a second scales down the count and the durations equally, so that the renewal rate
-     * stays the same.
+     * An iteration shorter than a second scales down the lease count and the durations by the same factor, so that the
+     * renewal rate stays the same.
      */
     HeldLeasesMeasurement(Servers servers, Set<Store> stores, Duration iteration) {
         int millis = (int) Math.min(iteration.toMillis(), 1_000);

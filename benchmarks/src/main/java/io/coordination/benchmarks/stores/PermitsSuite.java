@@ -25,7 +25,7 @@ public final class PermitsSuite {
     /** The number of warm-up iterations for each subject before the first round. */
     private static final int WARM_UP_ITERATIONS = 5;
 
-    /** The single-threaded setting comes last, because its few calls would never trigger JIT compilation. */
+    /** The single-threaded scenario comes last, because its few calls would never trigger JIT compilation. */
     private enum Setting {
         FREE("200 threads, 1,000 permits, no work", 200, 1_000, 0),
         HALF("200 threads, 100 permits, 10 ms of work", 200, 100, 10),
@@ -53,7 +53,7 @@ public final class PermitsSuite {
 
     private final Schedule schedule;
 
-    /** For each subject, the call factories of its two instances. */
+    /** The call factories of the two instances, for each subject (an implementation on one store). */
     private final Map<String, List<Function<Setting, Load.Call>>> subjects = new LinkedHashMap<>();
 
     public PermitsSuite(int rounds, Duration iteration) {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** How often and how long loads run. */
+/** The number of measurement rounds, and the duration of one iteration of a {@link Load}. */
 public record Schedule(int rounds, Duration iteration) {
 
     void warmUp(Load load, int iterations) throws InterruptedException {

@@ -12,7 +12,7 @@ public enum Store {
     MARIADB("MariaDB"),
     REDIS("Redis");
 
-    /** Actuator would observe each Redis command, which slows down the bare commands. */
+    /** Disables Actuator's observation of each Redis command, which would slow down the baseline commands. */
     private static final String EXCLUDE_PROPERTY_PREFIX =
             "spring.autoconfigure.exclude=" + LettuceObservationAutoConfiguration.class.getName() + ",";
 

@@ -18,7 +18,7 @@ public final class StoreGrowth {
 
     private static final Duration TRIAL_DURATION = Duration.ofSeconds(2);
 
-    /** Links between all pairs of instances would cost more than their locks. */
+    /** Disables the links between instances, which would cost more than the locks being measured. */
     private static final String NO_LINKS = "coordination.peers.enabled=false";
 
     private StoreGrowth() {}

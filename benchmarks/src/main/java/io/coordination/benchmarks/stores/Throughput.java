@@ -17,12 +17,12 @@ final class Throughput implements Measurement {
     static final int MANY_THREADS = 200;
 
     /**
-     * The number of warm-up iterations for each subject before the first round. The JIT compiler occupies a core until
-     * the code is compiled.
+     * The number of warm-up iterations for each subject (a library on one store) before the first round. The JIT
+     * compiler occupies a core until the code is compiled.
      */
     private static final int WARM_UP_ITERATIONS = 6;
 
-    /** The single-threaded settings come last, because their few calls would never trigger JIT compilation. */
+    /** The single-threaded scenarios come last, because their few calls would never trigger JIT compilation. */
     private enum Setting {
         MANY_REUSED("200 threads, reused keys", MANY_THREADS, KeyPattern.REUSED),
         MANY_NEW("200 threads, new keys", MANY_THREADS, KeyPattern.NEW),
