@@ -7,9 +7,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a running operation wait for another operation. The waiting thread lends its execution slot only to the
- * operation that it waits for, or to an operation that must run before that one. It blocks if those are already
- * running, and fails if it would wait for itself.
+ * Lets a running operation (represented by a {@link Turn}) wait for another operation. The waiting thread lends its
+ * execution slot only to the operation that it waits for, or to an operation that must run before that one. It blocks
+ * if those are already running, and fails if it would wait for itself.
  */
 record TurnLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner runner) {
 

@@ -9,8 +9,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered queue of operations that are waiting only for an execution slot. Each key has its own queue, whose head
- * is a candidate only while the key is free. A held key therefore does not delay operations that do not need it.
+ * The ordered queue of operations (each represented by a {@link Turn}) that are waiting only for an execution slot.
+ * Each key has its own queue, whose head is a candidate only while the key is free. A held key therefore does not delay
+ * operations that do not need it.
  */
 final class TurnQueue {
 

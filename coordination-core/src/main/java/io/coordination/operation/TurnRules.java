@@ -1,7 +1,8 @@
 package io.coordination.operation;
 
 /**
- * The configuration of {@link TurnScheduler}.
+ * The configuration of {@link TurnScheduler}, which decides in which order operations (each represented by a
+ * {@link Turn}) run.
  *
  * @param executorName the name of the executor, used in messages
  * @param concurrency the maximum number of concurrently running operations

@@ -62,15 +62,15 @@ final class UserCodeInvocation {
         return thrown == null ? result : null;
     }
 
-    @SuppressWarnings("try") // the frame is not referenced, only closed
+    @SuppressWarnings("try") // the lease frame is only closed, never referenced
     private @Nullable Object runUnderLease() throws Exception {
         if (call.lease == null) {
             return run();
         }
         Lease bodyLease = call.lease.acquireForBody(loss -> call.owner.cancel(call, loss));
         Object result = null;
-        // If the lease is lost, closing the frame throws LeaseLostException, or adds it to the body's exception as
-        // suppressed.
+        // If the lease is lost, closing its {@code LeaseFrame} throws LeaseLostException, or adds it to the body's
+        // exception as suppressed.
         try (LeaseFrame frame = bodyLease.enter()) {
             result = run();
         } catch (LeaseLostException lost) {
@@ -165,7 +165,7 @@ final class UserCodeInvocation {
         isVetoed = false;
     }
 
-    @SuppressWarnings("try") // the frame is not referenced, only closed
+    @SuppressWarnings("try") // the lease frame is only closed, never referenced
     private void undoUnderLease(Lease lease, Rollback rollback, RollbackContext context) throws Exception {
         try (LeaseFrame frame = lease.enter()) {
             hasStarted = true;

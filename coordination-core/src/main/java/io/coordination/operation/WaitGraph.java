@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graph of waits between operations. Every operation that is reachable from a wait must finish before that wait can
- * end. If the search reaches the waiting operation itself, that operation is deadlocked. If it reaches a queued
- * operation, the queued operation can borrow the execution slot of the waiting one.
+ * The graph of waits between operations, each represented by a {@link Turn}. Every operation that is reachable from a
+ * wait must finish before that wait can end. If the search reaches the waiting operation itself, that operation is
+ * deadlocked. If it reaches a queued operation, the queued operation can borrow the execution slot of the waiting one.
  */
 final class WaitGraph {
 

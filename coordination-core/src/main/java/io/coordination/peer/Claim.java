@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One acquisition of one resource, from the perspective of the requesting process. The resource is first requested and
- * then held, until it is released or its validity ends. A grant echoes the stamp (clock reading) of its request, and is
+ * then held, until it is released or its validity ends. A grant includes the stamp (timestamp) of its request, and is
  * valid from that stamp for the length of the lease. A majority is counted by distinct voters.
  */
 final class Claim {
@@ -32,7 +32,7 @@ final class Claim {
     private final long leaseNanos;
     final Votes votes;
 
-    /** Grants that echo this stamp or an older one belong to an earlier, released claim. */
+    /** Grants for a request with this stamp or an older one belong to an earlier, released claim. */
     final long lastReleaseStamp;
 
     long tokenBase;
@@ -282,8 +282,8 @@ final class Claim {
     }
 
     /**
-     * Returns the newest stamp that a majority has echoed, or null if there is none. If a candidate is given, only
-     * grants with its token base count.
+     * Returns the newest request stamp that a majority has granted, or null if there is none. If a candidate is given,
+     * only grants with its token base count.
      */
     private @Nullable Moment quorumStamp(@Nullable Vote candidate) {
         List<Moment> echoes = votes.grantStamps(

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Delays the response to a release until a majority of the voters has confirmed its {@code Free}. The remaining voters
- * are then too few to reject the next request. The wait also ends after a timeout, or when no majority can confirm. No
- * safety rule depends on a confirmation.
+ * Delays the response to a release until a majority of the voters has confirmed its {@code Free} message. The remaining
+ * voters are then too few to reject the next request. The wait also ends after a timeout, or when no majority can
+ * confirm. No safety rule depends on a confirmation.
  */
 final class Confirmations {
 
@@ -28,7 +28,10 @@ final class Confirmations {
     private final long timeoutNanos;
     private final Map<String, KnownVoter> voters = new HashMap<>();
 
-    /** The pending releases by stamp. Stamps increase with time, so the first entry times out first. */
+    /**
+     * The pending releases by the stamp (timestamp) of their {@code Free} message. Stamps increase with time, so the
+     * first entry times out first.
+     */
     private final NavigableMap<Long, PendingRelease> byStamp = new TreeMap<>();
 
     private final Map<Acquisition, PendingRelease> byAcquisition = new HashMap<>();

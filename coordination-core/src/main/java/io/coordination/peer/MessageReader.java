@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads lease messages. Accepts exactly the messages that a {@link MessageWriter} can write, and rejects all others.
- * Each method reads one value of the type after which it is named.
+ * The fields are described in {@link PeerMessage}.
  */
 final class MessageReader extends WireReader {
 

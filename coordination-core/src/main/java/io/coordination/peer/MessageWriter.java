@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the lease messages of one process in version 1 of the format, as specified in {@code docs/wire.md}. Each
- * method writes one value of the type after which it is named.
+ * Writes the lease messages of one process in version 1 of the format, as specified in {@code docs/wire.md}. The fields
+ * are described in {@link PeerMessage}.
  */
 final class MessageWriter extends WireWriter {
 

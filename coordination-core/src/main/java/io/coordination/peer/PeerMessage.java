@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lease messages that instances exchange. A stamp is a reading of the requester's clocks. Stamps increase strictly,
- * and voters echo them without comparing them to their own clocks. Messages convey durations; instants are never
- * compared across instances.
+ * The lease messages that instances exchange. A stamp is a timestamp from the requester's clocks. Stamps increase
+ * strictly, and voters copy them into their responses (as {@code echo}) without comparing them to their own clocks.
+ * Messages convey durations; instants are never compared across instances.
  */
 public sealed interface PeerMessage {
 
