@@ -202,7 +202,10 @@ class AbortedTransactionTests {
         assertThat(chargeCount).hasValue(1);
     }
 
-    /** Charges, and verifies that other callers can see that the actions have started, as they would after a crash. */
+    /**
+     * Increments the charge count, and verifies that a concurrent caller gets a conflict. The start of the actions is
+     * already visible to it, as it would be after a crash.
+     */
     private void chargeAndAssertConflict() {
         chargeCount.incrementAndGet();
         assertThat(CompletableFuture.supplyAsync(() -> fire(states.of(order, runId), "reserve"))

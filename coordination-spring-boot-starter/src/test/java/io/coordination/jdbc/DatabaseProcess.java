@@ -14,8 +14,8 @@ import org.awaitility.Awaitility;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Runs a locally installed database server in a temporary folder. When the JVM exits, the server is killed and the
- * folder is deleted.
+ * Runs a locally installed database server in a temporary directory. When the JVM exits, the server is killed and the
+ * directory is deleted.
  */
 final class DatabaseProcess {
 
