@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Test cases for faults that occur before the body of an operation has returned. */
+/**
+ * Test cases for faults that occur before the body of an operation has returned. An intent is the journal record that
+ * is written before the body runs.
+ */
 abstract class EarlyFaultCases extends Scenario {
 
     @ParameterizedTest

@@ -27,8 +27,8 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Verifies that the next holder of a lock does not build on the work of an open operation. The survivor does not scan
- * the journal, so only that holder can roll it back.
+ * Verifies that the next holder of a lock does not build on the work of an unfinished operation. The surviving instance
+ * does not scan the journal, so only the next holder can roll the operation back.
  */
 abstract class LockCases extends Scenario {
 

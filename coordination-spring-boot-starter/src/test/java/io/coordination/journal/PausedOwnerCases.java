@@ -12,7 +12,10 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Cases in which the instance that owns an operation is presumed dead and then resumes. */
+/**
+ * Cases in which the instance that owns an operation is presumed dead and then resumes. A verdict is the journal record
+ * that marks an operation as succeeded or aborted.
+ */
 abstract class PausedOwnerCases extends Scenario {
 
     @OnEachDatabase

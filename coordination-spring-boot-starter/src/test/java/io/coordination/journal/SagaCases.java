@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Cases in which durable operations are nested in other operations. */
+/**
+ * Cases in which durable operations are nested in other operations. A verdict is the journal record that marks an
+ * operation as succeeded or aborted.
+ */
 abstract class SagaCases extends Scenario {
 
     private final Order parcel = new Order(order.id(), List.of("parcel"));
