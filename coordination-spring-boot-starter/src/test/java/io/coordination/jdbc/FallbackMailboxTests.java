@@ -30,8 +30,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
- * Simulates a connection pooler with a connection to another database on the server, which accepts LISTEN but receives
- * nothing.
+ * Tests for {@link FallbackMailbox}. A connection to another database on the same server simulates a connection pooler:
+ * it accepts LISTEN but receives no notifications.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("servers")

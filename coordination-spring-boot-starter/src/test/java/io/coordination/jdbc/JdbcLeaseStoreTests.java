@@ -28,7 +28,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 
-/** Tests against the real clock of each database. */
+/** Tests for {@link JdbcLeaseStore} that use the real clock of each database. */
 @ParameterizedClass
 @StoreSource
 class JdbcLeaseStoreTests {

@@ -121,7 +121,9 @@ final class LeaseStoreFixture {
         return CLIENTS.get(kind);
     }
 
-    /** Creates a request whose ticket is later than all earlier ones. */
+    /**
+     * Creates a request whose ticket (its position in the lock's queue) is later than those of all earlier requests.
+     */
     static LeaseRequest request(Resource resource, String node) {
         ProcessId process = new ProcessId(node, 1);
         return new LeaseRequest(

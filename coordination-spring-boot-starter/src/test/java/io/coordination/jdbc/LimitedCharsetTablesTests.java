@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Tests tables whose columns cannot store every character. Names that look the same in such a table must still be
+ * Tests for tables whose columns cannot store every character. Names that look the same in such a table must still be
  * distinct.
  */
 @ParameterizedClass

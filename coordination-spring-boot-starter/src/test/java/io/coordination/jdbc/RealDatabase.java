@@ -87,7 +87,11 @@ enum RealDatabase {
         };
     }
 
-    /** @param transformer modifies the script before it runs */
+    /**
+     * Runs an SQL script from the class path.
+     *
+     * @param transformer modifies the script before it runs
+     */
     static void runScript(DataSource dataSource, String script, UnaryOperator<String> transformer) {
         try {
             String sql = transformer.apply(new ClassPathResource(script).getContentAsString(StandardCharsets.UTF_8));
