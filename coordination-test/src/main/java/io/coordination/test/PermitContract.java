@@ -140,7 +140,10 @@ public abstract class PermitContract {
         assertThat(alive).extracting(Lease::state).doesNotContain(LeaseState.LOST);
     }
 
-    /** The waiter's ticket holds one permit while the same ticket is withdrawn from the other permits. */
+    /**
+     * One acquisition queues for all permits. Once it gets one, withdrawing from the other queues must not release that
+     * permit.
+     */
     @Test
     void servedWaiterKeepsItsPermit() {
         List<Lease> held = List.of(acquire(a, THREE_PERMITS), acquire(a, THREE_PERMITS), acquire(a, THREE_PERMITS));

@@ -85,7 +85,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     @Override
     public void acquire(LeaseRequest original, Consumer<? super AcquireAnswer> reply) {
-        // Disable the permit search, so that each response concerns the requested resource
+        // Request one exact permit instead of any free one, so that each response concerns the requested resource
         LeaseRequest request = original.permit() == null ? original : original.only(original.permit());
         LeaseRelease acquisition = new LeaseRelease(request.resource(), request.ticket());
         ApplicationLease lease = new ApplicationLease(request, reply);
@@ -235,7 +235,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     }
 
     private HeldLock claim(Resource resource, List<ApplicationLease> revokedLeases, boolean failFast) {
-        // This ticket is earlier than all of the application's tickets, so it is served next.
+        // A ticket is a position in the queue. This one is earlier than all of the application's, so it is served next.
         Ticket ticket = new Ticket(++ticketCounter, OTHER_HOLDER.process());
         LeaseRequest request = new LeaseRequest(resource, ticket, LockOptions.LONGEST, OTHER_HOLDER, time.now());
         AcquireAnswer answer = acquireFromStore(request);

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One {@link Wire} for each pair of processes and each direction of connecting. Thread-safe. */
+/** One TCP proxy ({@link Wire}) for each ordered pair of instances. Thread-safe. */
 public final class Wires implements AutoCloseable {
 
     private record Route(String from, String to) {}
