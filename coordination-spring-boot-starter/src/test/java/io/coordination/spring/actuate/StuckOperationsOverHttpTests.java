@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Tests how an operator handles durable operations whose rollback fails. The backoff is one hour, so every retry is
- * started by the operator.
+ * started by the operator. The database is reached through a {@link Wire}, a proxy that can simulate network failures.
  */
 @Timeout(180)
 class StuckOperationsOverHttpTests {
