@@ -15,7 +15,10 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The fields and helper methods shared by the cases of {@link DurableOperationsTests}. */
+/**
+ * The fields and helper methods shared by the cases of {@link DurableOperationsTests}. The owner is the instance that
+ * starts an operation, and the survivor is the instance that recovers it.
+ */
 class Scenario {
 
     final Order order = newOrder();

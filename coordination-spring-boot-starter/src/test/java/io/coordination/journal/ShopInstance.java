@@ -23,9 +23,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * An application with a {@link Shop}, whose database connections go through a {@link Wire}. Its lease is long enough to
- * survive a JVM pause. So that tests need not wait for it to expire, {@link #pause} and {@link #kill} also advance time
- * by a minute, both on the instance's clock and for its leases in the database.
+ * An application with a {@link Shop}, whose database connections go through a TCP proxy ({@link Wire}). Its lease is
+ * long enough to survive a JVM pause. So that tests need not wait for it to expire, {@link #pause} and {@link #kill}
+ * also advance time by a minute, both on the instance's clock and for its leases in the database.
  */
 final class ShopInstance implements AutoCloseable {
 

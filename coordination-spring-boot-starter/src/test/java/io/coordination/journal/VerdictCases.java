@@ -150,7 +150,7 @@ abstract class VerdictCases extends Scenario {
         });
     }
 
-    /** Transactions in which the verdict cannot be written. */
+    /** Transactions in which the verdict cannot be written, so that it must be written separately. */
     enum ForeignTransaction {
         READ_ONLY,
         OTHER_DATA_SOURCE

@@ -29,7 +29,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
-/** Tests how an operator manages a worker's durable listener through an instance that has no listeners. */
+/**
+ * Tests how an operator manages the durable listener of one instance (the worker) through another instance that has no
+ * listeners.
+ */
 @Timeout(180)
 class DurableListenersOverHttpTests {
 
