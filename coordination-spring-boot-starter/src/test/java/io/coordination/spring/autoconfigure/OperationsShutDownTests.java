@@ -118,7 +118,7 @@ class OperationsShutDownTests {
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch proceed = new CountDownLatch(1);
 
-        OperationHandle<String> running = operations.submit(Operation.of("deaf", body -> {
+        OperationHandle<String> running = operations.submit(Operation.of("uninterruptible", body -> {
             started.countDown();
             while (true) {
                 try {
