@@ -35,7 +35,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Verifies that no instance misses a message or logs a warning when instances start and stop normally. Uses real links.
+ * Verifies that no instance misses a message or logs a warning when instances start and stop normally. The instances
+ * communicate over real sockets.
  */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)

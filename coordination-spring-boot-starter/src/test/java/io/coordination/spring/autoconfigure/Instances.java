@@ -23,8 +23,8 @@ final class Instances implements AutoCloseable {
     static final List<String> VOTERS = List.of("box-a", "box-b", "box-c");
 
     /**
-     * A grant duration of 5 s tolerates a JVM pause of 3 s. Voters that all start without previous state
-     * ({@code fresh}) do not wait for earlier grants to expire, only for the maximum clock difference.
+     * A grant duration of 5 s tolerates a JVM pause of 3 s. With {@code fresh}, voters that all start without previous
+     * state wait only for the maximum clock difference, instead of for earlier grants to expire.
      */
     private static final Map<String, Object> DEFAULTS = Map.of(
             "coordination.peers.grant", "5s",
