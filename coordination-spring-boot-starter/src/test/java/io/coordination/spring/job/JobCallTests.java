@@ -24,7 +24,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Tests for direct calls, manual runs and busy locks, and for how they are recorded in the history. */
+/**
+ * Tests for direct calls, manual runs and busy locks, and for how they are recorded in the history. A tick is one
+ * scheduled execution of a job.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JobCallTests {
 

@@ -34,7 +34,8 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /**
- * Tests the different ways to declare a job, in one application. A job with a period of one day runs once, at startup.
+ * Tests the different ways to declare a job, in one application. A tick is one scheduled execution of a job. A job with
+ * a period of one day runs once, at startup.
  */
 @Tag("aop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -20,7 +20,10 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Tests for runs that are affected by a shutdown, a pause or their maximum hold. */
+/**
+ * Tests for job runs that are affected by a shutdown, a pause or their maximum hold time. A tick is one scheduled
+ * execution of a job.
+ */
 class JobLifecycleTests {
 
     @AutoClose

@@ -23,7 +23,10 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import reactor.core.publisher.Mono;
 
-/** Verifies that jobs run on the scheduler that Spring would choose, and take their date from its clock. */
+/**
+ * Verifies that jobs run on the scheduler that Spring would choose, and take the current time from its clock. A tick is
+ * one scheduled execution of a job.
+ */
 class JobSchedulerTests {
 
     @AutoClose

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Tests with three instances whose scheduler clocks differ by up to ten minutes. No job has a minimum hold. */
+/**
+ * Verifies that each tick (scheduled execution) of a job runs once, on three instances whose scheduler clocks differ by
+ * up to ten minutes. No job has a minimum hold.
+ */
 class OncePerTickTests {
 
     private static final Duration PERIOD = Duration.ofMillis(200);
