@@ -84,7 +84,7 @@ class OperationTransactionTests {
             Accounts accounts = app.getBean(Accounts.class);
             TransactionalService service = app.getBean(TransactionalService.class);
             assertThatIllegalStateException().isThrownBy(() -> service.inTransaction(() -> accounts.charge("1", true)));
-            assertThat(accounts.refunds()).containsExactly("1 because no paper");
+            assertThat(accounts.refunds()).containsExactly("1 because card declined");
 
             assertThatIllegalStateException()
                     .isThrownBy(() -> service.inTransaction(() -> {
@@ -166,7 +166,7 @@ class OperationTransactionTests {
         @Transactional
         public void charge(String order, boolean shouldFail) {
             if (shouldFail) {
-                throw new IllegalStateException("no paper");
+                throw new IllegalStateException("card declined");
             }
         }
 
