@@ -24,7 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Verifies how the log, health indicator, page and meters of one instance report on another instance. */
+/** Verifies how the log, health indicator, dashboard and meters of one instance report on another instance. */
 @ExtendWith(OutputCaptureExtension.class)
 class ObservedInstancesTests {
 

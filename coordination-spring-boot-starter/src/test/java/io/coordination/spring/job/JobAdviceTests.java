@@ -42,7 +42,7 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Tests for jobs with other advice, and for jobs that complete after their method has returned. A job with a period of
- * one day runs once, at startup.
+ * one day runs once, at startup. A tick is one time at which a job is due.
  */
 @Tag("aop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
