@@ -110,19 +110,19 @@ class ObservedOperationsTests {
         List<@Nullable Observation> current = new CopyOnWriteArrayList<>();
         Operation<String> failing = Operation.<String>of("ship", context -> {
                     current.add(observations.getCurrentObservation());
-                    throw new IllegalStateException("no truck");
+                    throw new IllegalStateException("shipping failed");
                 })
                 .withOptions(options -> options.withRetries(1, Duration.ZERO))
                 .withRollback(context -> current.add(observations.getCurrentObservation()));
 
-        assertThatThrownBy(() -> operations().execute(failing)).hasMessage("no truck");
+        assertThatThrownBy(() -> operations().execute(failing)).hasMessage("shipping failed");
 
         OperationObservationContext context = recordingHandler.awaitSingleStopped();
         assertThat(current).hasSize(3).allSatisfy(actual -> {
             assertThat(actual).isNotNull();
             assertThat(actual.getContext()).isSameAs(context);
         });
-        assertThat(context.getError()).hasMessage("no truck");
+        assertThat(context.getError()).hasMessage("shipping failed");
         assertThat(context.getLowCardinalityKeyValue("outcome")).isEqualTo(KeyValue.of("outcome", "failed"));
     }
 
@@ -133,10 +133,10 @@ class ObservedOperationsTests {
                 shipOperation().withRollback(context -> duringRollback.set(observations.getCurrentObservation()));
         Operation<String> outer = Operation.of("outer", context -> {
             context.execute(inner);
-            throw new IllegalStateException("no truck");
+            throw new IllegalStateException("shipping failed");
         });
 
-        assertThatThrownBy(() -> operations().execute(outer)).hasMessage("no truck");
+        assertThatThrownBy(() -> operations().execute(outer)).hasMessage("shipping failed");
 
         Observation observation = duringRollback.get();
         assertThat(observation).isNotNull();

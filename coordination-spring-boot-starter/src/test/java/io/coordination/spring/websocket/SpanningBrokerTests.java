@@ -37,8 +37,8 @@ import org.springframework.web.socket.messaging.SessionDisconnectEvent;
 import org.springframework.web.socket.messaging.WebSocketStompClient;
 
 /**
- * Verifies that the simple brokers of two listed instances act as one. {@code ChatTests} covers all features, with
- * discovered instances and a browser.
+ * Verifies that the simple brokers of two instances in a member list act as one. {@code ChatTests} covers all features,
+ * with discovered instances and a browser.
  */
 class SpanningBrokerTests {
 

@@ -15,8 +15,8 @@ class UserDestinationsTests {
     final ChatInstances chats = new ChatInstances();
 
     /**
-     * The broker sees the browser's destination and Spring's translation of it in any order, so a test with a single
-     * user could pass by chance.
+     * The broker receives the browser's destination and Spring's translation of it in either order, so a test with a
+     * single user could pass by chance.
      */
     @ParameterizedTest
     @CsvSource({"/user,/,/queue/notes,false", "/private/,.,/notes.new,true"})
