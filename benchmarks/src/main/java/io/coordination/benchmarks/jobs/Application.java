@@ -40,7 +40,8 @@ class Application {
     }
 
     /**
-     * A job that is almost never due. The starter hooks into scheduling only if the application has a job at startup.
+     * A job that is almost never due. It is needed because the starter hooks into scheduling only if the application
+     * has a job at startup.
      */
     @Bean
     Job yearlyJob() {

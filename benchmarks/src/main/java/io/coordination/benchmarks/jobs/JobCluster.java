@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Instances that share one store and all have the same jobs. Not thread-safe. */
+/**
+ * Instances that share one store and all have the same jobs. A tick is one scheduled execution time of these jobs. Not
+ * thread-safe.
+ */
 final class JobCluster implements AutoCloseable {
 
     /** How long before a tick the counting for that tick starts. */

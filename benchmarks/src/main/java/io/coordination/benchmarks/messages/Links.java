@@ -36,7 +36,8 @@ final class Links implements Closeable {
     private Links() {}
 
     /**
-     * Creates listed members that authenticate with a secret and do not use encryption. The links are not opened yet.
+     * Creates members from a static member list. They authenticate with a secret and do not use encryption. The links
+     * are not opened yet.
      */
     static Links withMemberList(int members) throws IOException {
         Links links = new Links();
