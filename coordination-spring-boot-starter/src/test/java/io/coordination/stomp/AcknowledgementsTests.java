@@ -7,7 +7,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A STOMP 1.2 client may acknowledge any message, which also acknowledges the earlier messages of its subscription. */
+/**
+ * Tests cumulative acknowledgments: a STOMP 1.2 client may acknowledge any message, which also acknowledges the earlier
+ * messages of its subscription.
+ */
 class AcknowledgementsTests {
 
     private static final String SUBSCRIBE_ALL =

@@ -85,8 +85,8 @@ class DialerTests {
     }
 
     /**
-     * Returns the next frame, skipping the test hub's automatic replies to pings and data. They are recognized by their
-     * content.
+     * Returns the next frame, skipping the test hub's automatic replies to pings and data messages. These replies are
+     * recognized by their content.
      */
     private static Frame nextIgnoringAutoReplies(TestEndpoint endpoint) {
         while (true) {
@@ -334,7 +334,7 @@ class DialerTests {
         }
     }
 
-    /** Closes every connection, because the JDK retries. */
+    /** Closes every incoming connection, not just the first, because the client may retry. */
     private static void closeAllConnections(ServerSocket server) {
         try {
             while (true) {

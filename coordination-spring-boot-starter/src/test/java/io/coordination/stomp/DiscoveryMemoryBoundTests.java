@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /**
- * Like {@link MemoryBoundTests}, for a discovered instance. The client has read the store, and starts handshakes under
- * the name of a registered instance.
+ * Like {@link MemoryBoundTests}, for an instance that finds other instances through the store. The client knows the
+ * contents of the store, and starts handshakes under the name of a registered instance.
  */
 class DiscoveryMemoryBoundTests {
     private static final int HANDSHAKE_BYTES = 128 << 10;
