@@ -182,7 +182,7 @@ class VectorClockManagerTests {
         assertThat(duplicateCount).as("duplicate messages").isGreaterThan(10_000);
     }
 
-    /** Uses the stamp itself as the message payload. */
+    /** Passes a message to the manager, using its stamp (the sender's vector clock) as the payload. */
     private Reception<String> receive(String sender, String stamp) {
         return manager.receive(sender, VectorClock.parse(stamp), stamp);
     }

@@ -149,7 +149,7 @@ class OperationCrashesTests {
 
         void refund(Order order, RollbackContext context) {
             if (isBankClosed.get()) {
-                throw new IllegalStateException("The bank is closed.");
+                throw new IllegalStateException("The bank is down.");
             }
             events.add("refund");
             refunded.add(order);
@@ -261,7 +261,7 @@ class OperationCrashesTests {
         isBankClosed.set(true);
         assertThatThrownBy(crashes::recover)
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("The bank is closed.");
+                .hasMessageContaining("The bank is down.");
 
         isBankClosed.set(false);
         crashes.recover();
