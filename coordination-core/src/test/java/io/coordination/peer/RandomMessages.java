@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Generates valid messages of every kind from a seed, with values that range from typical to extreme. */
+/** Generates valid {@link PeerMessage}s of every kind from a seed, with values that range from typical to extreme. */
 final class RandomMessages {
 
     /** Characters of one to four bytes in UTF-8, including the replacement character. */

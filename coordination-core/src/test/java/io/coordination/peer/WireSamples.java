@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Named sample messages: typical traffic between three voters, and edge cases. */
+/** Named sample {@link PeerMessage}s for wire format tests: typical traffic between three voters, and edge cases. */
 final class WireSamples {
 
     /** A time in the summer of 2026. */
