@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A WebSocket client that sends arbitrary test input and parses STOMP with its own reader. */
+/** A WebSocket client that sends arbitrary test input and parses STOMP frames with its own parser. */
 final class RawClient implements WebSocket.Listener, AutoCloseable {
 
     private static final HttpClient HTTP_CLIENT = HttpClient.newHttpClient();

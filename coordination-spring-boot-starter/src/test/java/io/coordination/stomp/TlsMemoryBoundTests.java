@@ -61,8 +61,8 @@ class TlsMemoryBoundTests {
 
             assertWithinBound(hub, limit, "plain HTTP", i -> BareClient.UPGRADE);
             assertWithinBound(hub, limit, "a record that is too long", i -> "\26\3\3\177\0" + "\1".repeat(20_000));
-            assertWithinBound(hub, limit, "half a hello", i -> authorities.substring(0, 30_000));
-            assertWithinBound(hub, limit, "a hello", i -> clientHello);
+            assertWithinBound(hub, limit, "a truncated ClientHello", i -> authorities.substring(0, 30_000));
+            assertWithinBound(hub, limit, "a complete ClientHello", i -> clientHello);
             assertWithinBound(hub, limit, "many authorities", i -> authorities);
             assertWithinBound(hub, limit, "few authorities", i -> fewAuthorities);
             assertWithinBound(hub, limit, "many key shares", i -> keyShares);
