@@ -29,7 +29,9 @@ final class SyncSamples {
     private static final ProcessId BOX_B = new ProcessId("box-b", INCARNATION + 100_000);
     private static final ProcessId BOX_C = new ProcessId("Kasse Süd", INCARNATION + 200_000);
 
-    /** A {@link Cut} (a consistent snapshot of subscriber state) that is transferred to or from {@link #BOX_A}. */
+    /**
+     * A {@link Cut} (the position from which a joining process starts) that is transferred to or from {@link #BOX_A}.
+     */
     static final Cut CUT = new Cut(
             Map.of(BOX_A, 7L, BOX_B, 300L),
             Map.of(new ProcessId("box-b", INCARNATION), 12L),
