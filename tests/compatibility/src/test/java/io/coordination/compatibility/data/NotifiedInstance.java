@@ -18,8 +18,8 @@ import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 
 /**
- * An instance of any {@link Build} on PostgreSQL, with one ticket for one lock. It never polls, and uses only the API
- * of release 0.1.
+ * An instance of any {@link Build} on PostgreSQL, which requests one lock with a fixed {@link Ticket} (its position in
+ * the queue). It never polls, and uses only the API of release 0.1.
  */
 final class NotifiedInstance implements AutoCloseable {
 
