@@ -39,7 +39,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ApplicationContext;
 
-/** Uses the Actuator API as an application that displays its coordination status on a custom page would. */
+/** Uses the Actuator API like an application that displays its coordination status on a custom page. */
 @BoxOffice.Open
 class ActuatorTests {
 

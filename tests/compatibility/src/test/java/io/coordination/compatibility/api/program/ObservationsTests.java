@@ -48,7 +48,10 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Tests the metrics API, as used by an application that binds meters and observations itself. */
+/**
+ * Tests the metrics API, as used by an application that binds meters and observations itself. {@code TurnTimes} records
+ * the durations of operations.
+ */
 @BoxOffice.Open
 class ObservationsTests {
 
