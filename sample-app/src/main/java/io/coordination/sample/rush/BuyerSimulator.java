@@ -27,7 +27,10 @@ import org.springframework.stereotype.Component;
 @Component
 class BuyerSimulator implements DisposableBean {
 
-    /** Two seats mean 64 concurrent requests. A web server has more threads than that, so the page stays responsive. */
+    /**
+     * With two seats at a time, there are 64 concurrent requests. A web server has more threads than that, so the page
+     * stays responsive.
+     */
     private static final int CONCURRENT_SEATS = 2;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

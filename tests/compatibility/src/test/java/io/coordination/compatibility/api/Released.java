@@ -16,7 +16,10 @@ import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The jars of a release, and the part of the program that covers the API added in that release. */
+/**
+ * A release of the starter: its jars, and the part of the compatibility test program that covers the API added in that
+ * release.
+ */
 record Released(String name) {
 
     private static final Path FOLDER = Path.of("released");
