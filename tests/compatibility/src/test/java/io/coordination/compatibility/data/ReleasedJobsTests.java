@@ -64,8 +64,8 @@ class ReleasedJobsTests {
     }
 
     /**
-     * Verifies that the released and the current instance never run the job concurrently, and returns the jobs of the
-     * current instance.
+     * Verifies that the released and the current instance never run the job concurrently, and returns the
+     * {@link ScheduledJobs} bean of the current instance.
      */
     private ScheduledJobs assertRunsAlternate(Store store) throws Exception {
         Job releasedJob = new Job();

@@ -133,7 +133,7 @@ class ReleasedWakeUpsTests {
         assertThat(waiter.acquire()).isTrue();
     }
 
-    /** Starts an instance whose ticket is later than those of all earlier instances. */
+    /** Starts an instance whose requests queue behind those of all earlier instances. */
     private Instance start(Build build) throws Exception {
         Constructor<?> constructor = build.classLoader()
                 .loadClass(NotifiedInstance.class.getName())

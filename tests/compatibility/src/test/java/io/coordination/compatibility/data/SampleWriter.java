@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * Writes the missing samples, each with the first release of its format. Runs only when selected with
- * {@code -Dtest=SampleWriter}.
+ * Writes the missing {@link Sample} files, each with the first release that used its data format. Runs only when
+ * selected with {@code -Dtest=SampleWriter}.
  */
 class SampleWriter {
 

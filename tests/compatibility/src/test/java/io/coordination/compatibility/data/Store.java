@@ -2,7 +2,9 @@ package io.coordination.compatibility.data;
 
 import java.nio.file.Path;
 
-/** A store whose content is saved to or loaded from a sample. */
+/**
+ * A store whose content can be saved to or loaded from a sample file, which holds data written by a released version.
+ */
 interface Store {
 
     /**

@@ -20,8 +20,8 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * A {@link Store} for the tables in a database. A sample contains the statements that create the tables, and one insert
- * for each row.
+ * A {@link Store} for the tables in a database. A sample file contains the statements that create the tables, and one
+ * insert for each row.
  *
  * @param escapedCharacters the characters that are escaped by doubling in a string literal
  */

@@ -19,8 +19,9 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Starts two of three listed instances, one of which exercises every feature, and two more instances that link through
- * a database. Only the public API is used here, because this class also runs against the jars of a release.
+ * Starts four instances of {@link BoxOffice}. Two of them belong to a member list of three, and one of these exercises
+ * every feature. The other two discover each other through a database. Only the public API is used here, because this
+ * class also runs against the jars of a release.
  */
 final class BoxOffices implements AutoCloseable {
 

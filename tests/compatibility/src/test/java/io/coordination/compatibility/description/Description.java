@@ -37,7 +37,7 @@ final class Description {
                 .toList();
     }
 
-    /** Returns the current facts. More facts appear while the application runs. */
+    /** Returns the current {@link Fact facts}. More of them appear while the application runs. */
     SortedSet<Fact> facts() throws InterruptedException {
         return Stream.of(
                         constantFacts.stream(),

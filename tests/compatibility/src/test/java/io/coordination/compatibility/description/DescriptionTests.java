@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 
 class DescriptionTests {
 
-    /** The release whose jars run instead of the current version, in order to record its description. */
+    /**
+     * If set, the name of a release whose jars run instead of the current version, so that its {@link Description} can
+     * be recorded.
+     */
     private static final String RELEASE_TO_RECORD = System.getProperty("record");
 
     private static BoxOffices instances;
@@ -54,7 +57,8 @@ class DescriptionTests {
     }
 
     /**
-     * Waits until the facts stop changing, because members, elections and messages take a moment to report everything.
+     * Waits until the {@link Fact facts} stop changing, because members, elections and messages take a moment to report
+     * their state.
      */
     private static SortedSet<Fact> awaitStableFacts() {
         SortedSet<Fact> previousFacts = new TreeSet<>();

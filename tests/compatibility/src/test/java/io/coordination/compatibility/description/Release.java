@@ -9,7 +9,10 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The facts that applications can rely on since a release, stored as a file of sorted lines next to its jars. */
+/**
+ * The {@link Fact facts} that applications can rely on as of a release. They are stored as a file of sorted lines next
+ * to its jars.
+ */
 record Release(String name, List<Fact> facts) {
 
     private static final Path FOLDER = Path.of("released");
