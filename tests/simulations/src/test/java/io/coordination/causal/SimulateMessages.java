@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Runs more random walks than fit into a regular build. Started by {@code scripts/simulate --messages}. */
+/**
+ * Runs more {@link CausalWalk}s (randomized simulations) than fit into a regular build. Started by
+ * {@code scripts/simulate --messages}.
+ */
 public final class SimulateMessages {
 
     private SimulateMessages() {}

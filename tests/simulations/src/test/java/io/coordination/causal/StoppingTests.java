@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests graceful stops in situations that {@link RestartWalk} does not cover. */
+/** Tests graceful stops in situations that the randomized {@link RestartWalk} simulation does not cover. */
 class StoppingTests {
 
     private final Instances cluster = new Instances();

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** One process of an instance in a {@link CausalWalk}. */
+/** One process of an instance in a {@link CausalWalk}, a randomized simulation of messaging. */
 final class WalkProcess implements MessageObserver {
 
     private static final long JOIN_PROPAGATION_NANOS = 3_000_000_000L;
@@ -88,7 +88,10 @@ final class WalkProcess implements MessageObserver {
         isGone = true;
     }
 
-    /** Freezes the process. The other processes may not know yet that it has joined, and learn that only afterwards. */
+    /**
+     * Freezes the process. If the other processes do not know yet that it has joined, they learn it only after the
+     * freeze.
+     */
     void freeze(Duration duration) {
         joinedAt = isPresent() ? joinedAt : walk.time.now().nanos() + duration.toNanos();
         statusWhenFrozen = status();

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * A subscriber that checks each received message against the history. It randomly delays, fails, and publishes in
- * reaction to messages.
+ * A subscriber in a {@link CausalWalk} (a randomized simulation) that checks each received message against the recorded
+ * causal history. It randomly delays, fails, and publishes in reaction to messages.
  */
 final class WalkSubscriber implements MessageHandler<Integer>, StateTransfer<BitSet> {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Tests the handshake between two ends, including what a man in the middle or an impostor can do. */
+/** Tests the handshake between the two ends of a link, including attacks by a man in the middle or an impostor. */
 class HandshakeTests {
 
     private static final Destination DESTINATION = new Destination("talk");

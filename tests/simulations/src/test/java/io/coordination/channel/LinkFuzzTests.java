@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends arbitrary frames to a well-behaved end. No exception may be thrown, no link may come up without the secret, and
- * the outgoing queue must stay small. {@code -Dlink.conversations=N} sets the number of conversations.
+ * Sends arbitrary frames to a correctly behaving end of a link. No exception may be thrown, no link may come up without
+ * the secret, and the outgoing queue must stay small. {@code -Dlink.conversations=N} sets the number of conversations.
  */
 class LinkFuzzTests {
 
