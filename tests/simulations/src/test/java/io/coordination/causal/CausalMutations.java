@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 final class CausalMutations {
 
     /**
-     * Detecting this mutation takes too many walks for a build, so {@link CausalWitnessTests} has a scripted scenario
-     * for it.
+     * Detecting this mutation takes too many random simulations for a build, so {@link CausalWitnessTests} has a
+     * scripted scenario for it.
      */
     static final String NOT_CAUSALLY_CLOSED_RULE = "the set of discarded messages is not causally closed";
 

@@ -52,7 +52,7 @@ final class CausalWalk {
 
     final double failureRate;
 
-    /** Processes that lagged behind in handling for too long. */
+    /** The processes that fell behind in handling messages for too long. */
     final Set<ProcessId> laggingProcesses = new HashSet<>();
 
     /** How often a process continued without another process that had not announced its departure. */
@@ -307,7 +307,7 @@ final class CausalWalk {
         return maxPadding > 1 || links.hasBeenCut || wasPartitioned || !laggingProcesses.isEmpty();
     }
 
-    /** Returns the number of padding bytes to add to a message's number. */
+    /** Returns the number of padding bytes to append to a payload, which otherwise contains only the message number. */
     int padding() {
         return random.nextInt(maxPadding);
     }

@@ -15,7 +15,10 @@ import org.slf4j.LoggerFactory;
 
 class CausalWalkTests {
 
-    /** The minimum event counts per 1,000 seeds, because walks in which nothing happens prove nothing. */
+    /**
+     * The minimum event counts per 1,000 seeds, because a {@link CausalWalk} (a random simulation) in which nothing
+     * happens proves nothing.
+     */
     private static final Map<String, Long> MIN_COUNTS = Map.ofEntries(
             Map.entry("handled", 500_000L),
             Map.entry("given up", 10_000L),

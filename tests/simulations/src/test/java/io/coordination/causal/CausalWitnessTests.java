@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Scripted scenarios (witnesses) for rules that the random walks exercise too rarely. Each scenario fails without its
- * rule and passes with it.
+ * Scripted scenarios (witnesses) for rules that the random simulations ({@link CausalWalk}) exercise too rarely. Each
+ * scenario fails without its rule and passes with it.
  */
 class CausalWitnessTests {
 

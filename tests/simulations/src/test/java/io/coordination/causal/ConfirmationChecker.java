@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks the conditions that must hold when a publisher receives confirmation that its message was delivered or
- * handled.
+ * Checks, during a {@link CausalWalk} simulation, the conditions that must hold when a publisher receives confirmation
+ * that its message was delivered or handled.
  */
 final class ConfirmationChecker {
 

@@ -28,11 +28,11 @@ class RepairTests {
         List<String> handled = new ArrayList<>();
         Instance receiver = cluster.start("receiver", recordingSubscriber(handled));
         dropPublishedMessages(sender, receiver);
-        sender.publish("topic", "last words");
+        sender.publish("topic", "last message");
         cluster.advance(Duration.ofMillis(2));
         sender.crash();
         cluster.settle();
-        assertThat(handled).containsExactly("last words");
+        assertThat(handled).containsExactly("last message");
     }
 
     @Test
