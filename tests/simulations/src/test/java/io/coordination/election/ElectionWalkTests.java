@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 
 class ElectionWalkTests {
 
-    /** The minimum event counts per 1,000 seeds, which ensure that the walks actually exercise each kind of event. */
+    /**
+     * The minimum event counts per 1,000 seeds, which ensure that the {@linkplain ElectionWalk walks} (randomized
+     * simulations) actually exercise each kind of event.
+     */
     private static final Map<String, Long> MIN_COUNTS = Map.ofEntries(
             Map.entry("terms", 5_000L),
             Map.entry("elections", 5_000L),

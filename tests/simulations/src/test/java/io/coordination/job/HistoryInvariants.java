@@ -20,7 +20,9 @@ final class HistoryInvariants {
     private final Set<Attempt> failuresSinceSuccess = new HashSet<>();
     private long lastSuccess;
 
-    /** The next tick lies between these two times. They differ if a run may have skipped ticks. */
+    /**
+     * The next tick (scheduled execution) lies between these two times. They differ if a run may have skipped ticks.
+     */
     private long earliestTick;
 
     private long latestTick;
@@ -79,7 +81,7 @@ final class HistoryInvariants {
         onClaimRemoved();
     }
 
-    /** Called when a claim has been removed from the row, with or without a history line. */
+    /** Called when a claim has been removed from the row, with or without a history entry. */
     void onClaimRemoved() {
         latestTick = job.expected().nextTick(world.now(), world.now());
     }

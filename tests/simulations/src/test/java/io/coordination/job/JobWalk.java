@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A walk (a seeded random simulation) of scheduled jobs. It runs the production {@code job} package on several
- * simulated instances with random faults, on one thread. Once the faults end, no tick may remain unprocessed.
+ * simulated instances with random faults, on one thread. Once the faults end, no tick (scheduled execution) may remain
+ * unprocessed.
  */
 final class JobWalk {
 

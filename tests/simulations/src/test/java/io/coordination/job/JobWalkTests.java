@@ -16,8 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs {@link JobWalk} simulations. {@code -Dwalk.seeds=N} sets the number of walks with the dense scenario, and
- * {@code -Dwalk.years=N} the number of simulated years. {@code -Dwalk.seed=N} runs one walk and prints its trace.
+ * Runs {@link JobWalk} simulations (walks), which check how the ticks (scheduled executions) of jobs run under faults.
+ * {@code -Dwalk.seeds=N} sets the number of walks with the dense scenario, and {@code -Dwalk.years=N} the number of
+ * simulated years. {@code -Dwalk.seed=N} runs one walk and prints its trace.
  */
 class JobWalkTests {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * The jobs of a walk and its durations in milliseconds.
+ * The jobs and durations of one {@link JobWalk} simulation. Durations are in milliseconds.
  *
  * @param length the duration of the phase with faults
  * @param quietPeriod the duration of the fault-free phase that follows

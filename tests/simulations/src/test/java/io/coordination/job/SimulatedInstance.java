@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** An application built around the production {@link JobRegistry}. It calls each {@link Firing} as the starter does. */
+/**
+ * An application built around the production {@link JobRegistry}. It calls each {@link Firing} (one scheduled call of a
+ * job) as the starter does.
+ */
 final class SimulatedInstance implements JobStore {
 
     private static final HoldLimits HOLD = new HoldLimits(Duration.ZERO, Duration.ofMinutes(10), false);
