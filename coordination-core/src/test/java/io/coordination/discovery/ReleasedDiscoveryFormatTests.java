@@ -112,7 +112,7 @@ class ReleasedDiscoveryFormatTests {
         }
 
         assertThat(sent)
-                .as("packets, which release 0.2 must read")
+                .as("the sent packets must be readable by release 0.2")
                 .containsExactly(
                         LOCAL_ADDRESS + " " + pipe + " 0 last " + FRAME_BYTES,
                         LOCAL_ADDRESS + " " + pipe + " 1 close ");

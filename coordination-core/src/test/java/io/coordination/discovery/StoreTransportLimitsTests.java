@@ -171,7 +171,7 @@ class StoreTransportLimitsTests {
         public void closed(String reason) {}
     }
 
-    /** A mailbox without direct links. */
+    /** A mailbox that also serves as a direct transport that does nothing. */
     private static final class FakeMailbox implements Mailbox, Transport {
         private Consumer<String> receiver;
         private Runnable duringFirstSend = () -> {};

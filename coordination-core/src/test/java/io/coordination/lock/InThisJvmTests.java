@@ -291,7 +291,7 @@ class InThisJvmTests {
     @Test
     void failingBodyReleasesLease() {
         assertThatThrownBy(() -> locks.run(SEAT, lease -> {
-                    throw new java.io.IOException("printer on fire");
+                    throw new java.io.IOException("simulated I/O failure");
                 }))
                 .isInstanceOf(java.io.IOException.class)
                 .hasNoSuppressedExceptions();

@@ -19,7 +19,8 @@ class ThreadFramesTests {
         try (var locks = DistributedLockManager.inThisJvm()) {
             for (int step = 0; step < 5_000; step++) {
                 if (open.size() < random.nextInt(20)) {
-                    // Succeeds only if the lock is free or an open frame holds it
+                    // Succeeds only if the lock is free or this thread has entered one of its leases (an open
+                    // LeaseFrame)
                     Lease lease = locks.acquire(Resource.of("seat", "" + random.nextInt(5)), noWait);
                     open.add(new OpenFrame(lease, lease.enter()));
                 } else if (!open.isEmpty()) {

@@ -19,7 +19,7 @@ class DataDirectoryTests {
         try (DataDirectory directory = open("box-a")) {
             assertThat(directory.stored()).isZero();
             assertThat(directory.raise(1_000)).isCompleted();
-            // A lower bound has no effect
+            // A lower ceiling has no effect
             assertThat(directory.raise(500)).isCompleted();
         }
         try (DataDirectory directory = open("box-a")) {
