@@ -14,7 +14,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Links between processes that lose, duplicate and reorder messages, occasionally have no capacity, and break. */
+/**
+ * Simulated links between processes. The links lose, duplicate and reorder messages, occasionally apply backpressure,
+ * and can be cut.
+ */
 public final class SimulatedLinks {
 
     private static final long NANOS_PER_MILLI = 1_000_000;

@@ -22,8 +22,9 @@ import java.util.stream.IntStream;
 
 /**
  * A random walk (a seeded, randomized simulation) in which threads of several instances acquire random locks and
- * permits, and some abandon their waits. The production detectors communicate over faulty links. The walk knows all
- * holders and checks each victim. When the faults stop, all threads must finish and the detectors must become idle.
+ * permits, and some abandon their waits. The production detectors communicate over faulty links. The simulation tracks
+ * all holders, and verifies that each victim was really deadlocked. When the faults stop, all threads must finish and
+ * the detectors must become idle.
  */
 final class DeadlockWalk {
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs {@link DeadlockWalk} with many seeds. {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N}
- * runs a single walk.
+ * Runs {@link DeadlockWalk}, a randomized simulation, with many seeds. {@code -Dwalk.seeds=N} sets the number of seeds,
+ * and {@code -Dwalk.seed=N} runs a single seed.
  */
 class DeadlockWalkTests {
 

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs {@link DurableWalk} with many seeds. {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N}
- * runs a single walk.
+ * Runs {@link DurableWalk}, a randomized simulation, with many seeds. {@code -Dwalk.seeds=N} sets the number of seeds,
+ * and {@code -Dwalk.seed=N} runs a single seed.
  */
 class DurableWalkTests {
 

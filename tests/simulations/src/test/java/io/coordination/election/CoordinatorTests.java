@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests a single leader whose listeners and work misbehave, in virtual time. */
+/** Tests a single leader whose listeners and tasks block or fail, in virtual time. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CoordinatorTests {
 

@@ -9,7 +9,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Verifies that {@link ElectionWalk} detects each mutation, that is, each deliberately weakened rule. */
+/**
+ * Verifies that {@link ElectionWalk}, a randomized simulation, detects each mutation, that is, each deliberately
+ * weakened rule.
+ */
 class ElectionMutationTests {
 
     private static final int MAX_SEEDS = 200;

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One process of an {@link ElectionWalk}, and the events that it observes. */
+/** One process of an {@link ElectionWalk} (a randomized simulation of elections), and the events that it observes. */
 final class ElectionProcess {
 
     final ProcessId self;
