@@ -92,7 +92,10 @@ class StoreCallsTests {
         }
     }
 
-    /** A simulated instance: a job registry with its worker, and the threads of its scheduler. */
+    /**
+     * A simulated instance: a job registry with its worker, and the threads of its scheduler. A {@link Firing} is one
+     * scheduled invocation of a job.
+     */
     private final class Instance {
 
         private final Queue<Runnable> workerRounds = new ArrayDeque<>();

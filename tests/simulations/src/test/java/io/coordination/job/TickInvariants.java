@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks which ticks of one job run, when, and how often. Claims are checked before the lock is acquired, so that the
- * lock cannot hide a bug.
+ * Checks which ticks (scheduled execution times) of one job run, when, and how often. An instance claims a tick in the
+ * store before running it. Claims are checked before the lock is acquired, so that the lock cannot hide a bug.
  */
 final class TickInvariants {
 
@@ -199,8 +199,8 @@ final class TickInvariants {
     }
 
     /**
-     * Requires a claim, given that this instance and the store have been available since a tick was due at the given
-     * time.
+     * Requires that the tick due at the given time has been claimed. The given instance and the store must have been
+     * available since then.
      */
     void requireClaimSince(long time, Machine healthyMachine) {
         removeEndedRuns();
@@ -211,7 +211,10 @@ final class TickInvariants {
                 job.name() + " on " + healthyMachine.name);
     }
 
-    /** Requires that no tick up to {@code time} was lost. Called long after the faults ended at that time. */
+    /**
+     * Requires that no tick up to {@code time}, when fault injection stopped, was lost. Must be called long after that
+     * time.
+     */
     void requireAllTicksUntil(long time) {
         world.require(
                 storedAttempt == null || storedAttempt.claimedAt() > time, "a claim stays in the store", job.name());

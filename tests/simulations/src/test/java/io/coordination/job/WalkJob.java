@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** A job as an application declares it, with its expected ticks. */
+/**
+ * A job in a walk (a seeded random simulation), as an application would declare it, with its expected ticks (scheduled
+ * execution times).
+ */
 record WalkJob(
         String name, List<Schedule> schedules, ExpectedTicks expected, long initialDelay, int retries, int catchUp) {
 

@@ -13,8 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the guarantees of durable operations. The first violation is recorded instead of thrown, because the
- * production code would catch the exception.
+ * Checks the guarantees of durable operations during a {@link JournalWalk}, a seeded random simulation. A step is kept
+ * if its success is committed, so that it must not be undone. The first violation is recorded instead of thrown,
+ * because the production code would catch the exception.
  */
 final class Invariants {
 

@@ -4,7 +4,10 @@ import io.coordination.Mutant;
 import io.coordination.Mutation;
 import java.util.stream.Stream;
 
-/** Mutations that each weaken one safety rule of durable operations. */
+/**
+ * Mutations that each weaken one safety rule of durable operations. The owner is the instance that runs an attempt, and
+ * the verdict is the record of the attempt's success or abort.
+ */
 final class JournalMutations {
 
     private static final String KEPT_STEP_UNDONE = "a kept step is undone";

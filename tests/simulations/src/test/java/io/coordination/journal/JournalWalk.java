@@ -42,8 +42,8 @@ final class JournalWalk {
     final boolean hasOnlyKillsAndOutages;
 
     /**
-     * Whether rows are retained for as long as faults occur. Only then does the production code send a verdict together
-     * with a commit.
+     * Whether rows are retained until fault injection has stopped. Only then does the production code send a verdict
+     * (the success or abort record) together with a commit.
      */
     final boolean hasLongRetention;
 

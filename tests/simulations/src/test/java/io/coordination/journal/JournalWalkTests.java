@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs {@link JournalWalk} simulations. {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N} runs
- * a single walk and prints its trace.
+ * Runs walks, the seeded random simulations of {@link JournalWalk}. {@code -Dwalk.seeds=N} sets the number of walks,
+ * and {@code -Dwalk.seed=N} runs a single walk and prints its trace.
  */
 class JournalWalkTests {
 

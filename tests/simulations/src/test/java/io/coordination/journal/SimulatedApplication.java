@@ -22,8 +22,8 @@ final class SimulatedApplication {
     private static final Resource LOCK = Resource.of("stock", "");
 
     /**
-     * The lease is shorter than the journal's lease, so the next holder takes over from owners that are still
-     * considered alive.
+     * The lock's lease is shorter than the journal's lease, so the next holder may take over an operation from an
+     * instance that is still considered alive.
      */
     private static final LockOptions LOCK_OPTIONS =
             LockOptions.defaults().withLease(Duration.ofSeconds(4)).withWaitAtMost(Duration.ZERO);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** A process that runs the production executor and durable operations, with {@link VirtualTimeScheduler} as its threads. */
 final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroundings.Surrounding {
 
-    /** Makes the production code wait in virtual time. Must be installed while a walk runs. */
+    /** Makes the production code wait in virtual time. Must be installed while a {@link JournalWalk} runs. */
     static final Mutant VIRTUAL_WAITS = Mutant.of(
                     JournalContext.class,
                     "void sleep(Duration delay) throws InterruptedException {",
@@ -156,7 +156,9 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
         return future == null || future.isDone();
     }
 
-    /** Marks a point between two actions of a task, at which time passes and the process may be paused or killed. */
+    /**
+     * Lets other tasks run between two actions of this task. Time may pass, and the process may be paused or killed.
+     */
     void yieldToScheduler() {
         ensureAlive();
         if (walk.shouldInjectFault(100)) {

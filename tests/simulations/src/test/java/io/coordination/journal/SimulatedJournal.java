@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements Journal {
 
-    /** Has no stack trace, because a walk throws thousands of these exceptions. */
+    /**
+     * Simulates a missing database response. It has no stack trace, because a {@link JournalWalk} throws thousands of
+     * these exceptions.
+     */
     static final class NoResponseException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -31,8 +34,8 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
     }
 
     /**
-     * Runs a statement that may commit a success verdict. Most rules matter only for such calls, so more faults are
-     * injected.
+     * Runs a statement that may commit the success of an attempt. Most invariants matter only for such calls, so more
+     * faults are injected.
      */
     <T> T callWithMoreFaults(String name, Object subject, Supplier<T> statement) {
         instance.ensureAlive();

@@ -216,7 +216,7 @@ final class SimulatedTables {
         return deleteAll(row -> row.progress.state() == Progress.State.CLOSED && row.dueAt < scheduler.now());
     }
 
-    /** Deletes the matching rows and returns whether any are left. */
+    /** Deletes all matching rows. Always returns false, meaning that no matching rows remain. */
     private boolean deleteAll(Predicate<Row> filter) {
         findIds(filter).toList().forEach(this::delete);
         return false;

@@ -57,7 +57,7 @@ final class SimulatedTransaction implements Journal.Transaction {
             }
             if (outcome == Commit.UNANSWERED) {
                 walk.count("unknown commits");
-                // Roll back later than a late commit would usually arrive
+                // Delay the rollback so that a delayed commit usually arrives first
                 walk.runLate(() -> walk.runLate(this::rollBack));
             } else if (instance.isDisconnected()) {
                 walk.runLate(this::rollBack);

@@ -2,7 +2,7 @@ package io.coordination.journal;
 
 import org.jspecify.annotations.Nullable;
 
-/** One call of an operation, as observed from outside the journal. */
+/** One call of an operation in a {@link JournalWalk} simulation, as observed from outside the journal. */
 final class WalkStep {
 
     enum Kind {

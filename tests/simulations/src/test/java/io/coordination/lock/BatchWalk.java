@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
 
 /**
  * A random walk (a seeded simulation) in which two processes use several locks, each through its own {@link CallQueue}.
- * The store runs their batches late, fails them completely or partially, either before or after doing the work, and
- * answers some requests later than the rest of their batch. The walk is fully determined by its seed. A tick is 25
- * milliseconds.
+ * The store delays their batches, fails them completely or partially, either before or after doing the work, and
+ * responds to some requests later than to the rest of their batch. The walk is fully determined by its seed. A tick is
+ * 25 milliseconds.
  */
 final class BatchWalk {
 
@@ -138,10 +138,13 @@ final class BatchWalk {
 
         private final List<Batch> batches = new ArrayList<>();
 
-        /** For each ticket, the time since which its renewal has been waiting to be sent. */
+        /**
+         * The time since which each renewal has been waiting to be sent, by the {@link Ticket} that identifies its
+         * lease.
+         */
         private final Map<Ticket, Long> unsentRenewals = new HashMap<>();
 
-        /** The deadline of each caller that has not received an answer. */
+        /** The deadline of each caller that has not received a response. */
         private final Map<Object, Long> pendingCallerDeadlines = new HashMap<>();
 
         Instance(String name) {

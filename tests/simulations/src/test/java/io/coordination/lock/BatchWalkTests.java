@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests batches that fail partially, time out or are answered late, and verifies that weakening any rule of the queue
- * is detected.
+ * Uses {@link BatchWalk} simulations to test batches that fail partially, time out or get late responses, and verifies
+ * that weakening any rule of the queue is detected.
  */
 class BatchWalkTests {
 
