@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the rules of permits under random faults, and checks that weakening any rule is detected.
- * {@code -Dwalk.seeds=N} runs more seeds than the default.
+ * Runs {@link PermitWalk}, a randomized simulation, to check the invariants of permits under faults. Also checks that
+ * the simulation detects each mutation of the production code. {@code -Dwalk.seeds=N} runs more seeds than the default.
  */
 class PermitWalkTests {
 

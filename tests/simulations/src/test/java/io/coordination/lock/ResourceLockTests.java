@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Scripted tests for rules that random walks reach too rarely, or whose removal affects performance but not safety. */
+/**
+ * Scripted tests for rules that the randomized simulations reach too rarely, or whose removal affects performance but
+ * not safety. A ticket identifies a lease request and its position in the store's queue.
+ */
 class ResourceLockTests extends ScriptedLockTestSupport {
 
     @Test

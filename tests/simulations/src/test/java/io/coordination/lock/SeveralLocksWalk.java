@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates three managers in virtual time. Their calls lock random sets of keys while the store fails, leases are
- * revoked and callers cancel.
+ * A random walk (a seeded, randomized simulation) of three lock managers in virtual time. Their calls lock random sets
+ * of keys while the store fails, leases are revoked and callers cancel.
  */
 final class SeveralLocksWalk {
     private static final Duration STEP = Duration.ofMillis(10);
@@ -190,7 +190,7 @@ final class SeveralLocksWalk {
             return last.response().isDone() ? null : last.resource();
         }
 
-        /** Checks the call and lets it work for one step. Returns whether it has ended. */
+        /** Checks the invariants of the call and advances its work by one step. Returns whether the call has ended. */
         boolean checkAndAdvance() {
             require(awaitedResource() == null || time.nanos() <= deadline, "a call waits past its deadline");
             require(awaitedResource() == null || !hasLostLease, "a call waits although it has lost a lease");

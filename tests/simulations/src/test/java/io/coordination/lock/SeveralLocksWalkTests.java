@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class SeveralLocksWalkTests {
 
-    /** The minimum count of each event per 100 walks. */
+    /** The minimum count of each event per 100 runs of the {@link SeveralLocksWalk} simulation. */
     private static final Map<String, Long> MIN_COUNTS = Map.of(
             "completed with several keys", 1_000L,
             "lost during work", 100L,

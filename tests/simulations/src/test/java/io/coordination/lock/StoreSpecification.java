@@ -6,8 +6,8 @@ import java.util.TreeSet;
 
 /**
  * The sequential specification of {@link LeaseStore} while no time passes, written from its Javadoc without reference
- * to any implementation. It tracks the holders, the waiters and the fencing token base of the last grant, for tickets
- * numbered in order.
+ * to any implementation. It tracks the holders, the waiters and the fencing token base of the last grant, with each
+ * request identified by a ticket number that determines its position in the queue.
  */
 public class StoreSpecification {
 

@@ -10,13 +10,13 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
 /**
- * The Lincheck subject for a store, as {@link StoreSpecification} models it: three processes with one ticket each, two
- * resources, and a frozen clock.
+ * The Lincheck subject for a store, as {@link StoreSpecification} models it: three processes with one {@link Ticket}
+ * each, two resources, and a frozen clock.
  *
  * <p>The clock is frozen because a call takes effect as of the moment it read the clock. If the clock advances between
  * that reading and the effect, a lease may be granted for a period that has already ended. That is allowed, because the
- * requester measures its lease from an even earlier reading, but it is not linearizable. The random walks cover the
- * passage of time.
+ * requester measures its lease from an even earlier reading, but it is not linearizable. The randomized simulations
+ * cover the passage of time.
  */
 @Param(name = "ticket", gen = IntGen.class, conf = "0:2")
 @Param(name = "resource", gen = IntGen.class, conf = "0:1")

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a stripe retains idle resources and manages their timers. */
+/**
+ * Tests how a {@link Stripe}, one partition of the lock manager's resources, retains idle resources and manages their
+ * timers.
+ */
 class StripeTests {
 
     private static final ProcessId SELF = new ProcessId("me", 1);

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests the lock manager in virtual time: its status reporting, limits, {@link LeaseFrame lease frames} and futures.
+ * Tests the lock manager in virtual time: its status reporting, limits, {@link LeaseFrame lease frames} (scopes that
+ * bind a lease to a thread) and futures.
  */
 @Timeout(60)
 class StripedLockManagerTests {
