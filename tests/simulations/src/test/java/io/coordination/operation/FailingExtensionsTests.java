@@ -202,7 +202,7 @@ class FailingExtensionsTests {
                 assertThat(rollbackCount).hasValue(timedOut ? 1 : 0);
                 assertThat(executor.<Boolean>submit(Operation.of("next", context -> Thread.interrupted()))
                                 .await())
-                        .as("an interrupt leaks into the next operation")
+                        .as("an interrupt must not leak into the next operation")
                         .isFalse();
             }
             System.out.println("timeouts that fired before the body returned: " + timeoutCount + " of 1000");

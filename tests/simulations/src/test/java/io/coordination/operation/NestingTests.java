@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests nested operations, which run in the execution slot of an enclosing operation, and the lending of that slot to
- * an awaited operation.
+ * Tests nested operations, which run in the execution slot of an enclosing operation. Also tests slot lending: an
+ * operation (the lender) lets an operation that it awaits (the borrower) run in its slot.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NestingTests {
