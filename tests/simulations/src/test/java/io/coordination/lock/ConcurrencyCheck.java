@@ -9,9 +9,9 @@ import org.jetbrains.lincheck.datastructures.Options;
 import org.jetbrains.lincheck.datastructures.StressOptions;
 
 /**
- * Runs random scenarios of a subject on several threads, and searches for a sequential order of the calls that explains
- * their results. {@code -Dlincheck.iterations=N} runs N scenarios per check instead of the few in the default build,
- * and {@code -Dlincheck.invocations=N} runs each scenario N times.
+ * Runs random Lincheck scenarios against a subject (the object under test) on several threads, and searches for a
+ * sequential order of the calls that explains their results. {@code -Dlincheck.iterations=N} runs N scenarios per check
+ * instead of the few in the default build, and {@code -Dlincheck.invocations=N} runs each scenario N times.
  */
 public final class ConcurrencyCheck {
 

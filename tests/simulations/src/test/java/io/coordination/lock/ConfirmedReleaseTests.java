@@ -71,9 +71,9 @@ class ConfirmedReleaseTests {
         CompletableFuture<Lease> waiter =
                 locks.acquireAsync(SEAT, LockOptions.defaults().withMinimumHold(Duration.ofMinutes(1)));
 
-        assertThat(first.reenter().closeAsync()).as("another handle").isCompletedWithValue(true);
-        assertThat(first.closeAsync()).as("a waiter").isCompletedWithValue(true);
-        assertThat(waiter.join().closeAsync()).as("a minimum hold").isCompletedWithValue(true);
+        assertThat(first.reenter().closeAsync()).as("another handle is still open").isCompletedWithValue(true);
+        assertThat(first.closeAsync()).as("the lock is handed to a local waiter").isCompletedWithValue(true);
+        assertThat(waiter.join().closeAsync()).as("a minimum hold keeps the lock").isCompletedWithValue(true);
         assertThat(store.releases()).isZero();
     }
 }

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests deadlock detection with real threads that block on locks. Virtual time does not advance by itself, so no wait
- * ends with a timeout.
+ * Tests deadlock detection with real threads that block on locks. A {@link LeaseFrame} marks a thread as the holder of
+ * a lease. Virtual time does not advance automatically, so no wait ends with a timeout.
  */
 @Timeout(60)
 @SuppressWarnings("try") // Leases and frames are declared only to be closed
@@ -183,7 +183,7 @@ class DeadlockTests {
         Lease blocker = locks.acquireAsync(account(2), OPTIONS).join();
         assertNoDeadlock(lease -> {
             try (LeaseFrame frame = lease.enter()) {
-                // Waiting for the blocking lease publishes the frame
+                // Blocking on another lock makes this thread's frame visible to deadlock detection
                 Thread waiting = Thread.currentThread();
                 new CallerThread("remover", () -> {
                     while (waiting.getState() != Thread.State.WAITING) {

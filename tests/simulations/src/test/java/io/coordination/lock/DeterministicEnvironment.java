@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The environment of the managers in a {@link ConcurrencyCheck}. It has no threads except those of the check, a clock
- * that advances by one nanosecond with every reading, and a timer that never fires. All progress must happen without
- * the timer, or the check reports a deadlock.
+ * The environment of the lock managers in a {@link ConcurrencyCheck}. It has no threads except those of the check, a
+ * clock that advances by one nanosecond with every reading, and a timer that never fires. All progress must happen
+ * without the timer, or the check reports a deadlock.
  */
 final class DeterministicEnvironment implements TimeSource, Scheduler {
 

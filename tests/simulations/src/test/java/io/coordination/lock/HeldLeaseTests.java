@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Scripted tests for a held lease: its deadline, renewal and maximum hold. */
+/**
+ * Scripted tests for a held lease: its deadline, renewal and maximum hold. A {@link Tenure} tracks a lease that the
+ * store has granted to this instance.
+ */
 class HeldLeaseTests extends ScriptedLockTestSupport {
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();

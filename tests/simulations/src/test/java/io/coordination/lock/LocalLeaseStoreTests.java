@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Tests the behavior of the in-JVM store beyond the contract: its reservations, and the eviction of records. */
+/**
+ * Tests the behavior of the in-JVM store beyond the contract: its reservations, and the eviction of records. A
+ * {@link Ticket} identifies a request and determines its place in the queue.
+ */
 class LocalLeaseStoreTests {
 
     private static final Duration LEASE = Duration.ofSeconds(2);
@@ -156,7 +159,6 @@ class LocalLeaseStoreTests {
         assertThat(store.size()).isEqualTo(1);
     }
 
-    // ---- helpers
 
     private AcquireAnswer acquire(Ticket ticket) {
         return acquire(SEAT, ticket);

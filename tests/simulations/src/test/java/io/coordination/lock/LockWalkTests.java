@@ -14,13 +14,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the locking rules under random interleavings (seeded random walks), and checks that weakening any rule is
- * detected. {@code -Dwalk.seed=N} runs one seed and prints its trace; {@code -Dwalk.seeds=N} runs more seeds than the
- * default.
+ * Checks the locking rules under random interleavings (seeded random walks), and checks that each mutation that weakens
+ * a rule is detected. {@code -Dwalk.seed=N} runs one seed and prints its trace; {@code -Dwalk.seeds=N} runs more seeds
+ * than the default.
  */
 class LockWalkTests {
 
-    /** At least three times the number of seeds needed to detect any weakened rule. */
+    /** At least three times the number of seeds needed to detect any mutation. */
     private static final int SEEDS = Integer.getInteger("walk.seeds", 500);
 
     /** Two overlapping leases are detected either directly or through their tokens. */

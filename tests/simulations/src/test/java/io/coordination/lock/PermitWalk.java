@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * A seeded random simulation in which three managers request the permits of one lock in virtual time, with random
- * options. Their requests and responses are delayed, lost and duplicated, and managers crash. The faults then stop:
- * every caller must be served, and no state may remain.
+ * A random walk (seeded random simulation) in which three managers request the permits of one lock in virtual time,
+ * with random options. Their requests and responses are delayed, lost and duplicated, and managers crash. The faults
+ * then stop: every caller must be served, and no state may remain.
  */
 final class PermitWalk {
 
