@@ -44,7 +44,7 @@ class OperationsInTransactionTests {
     private static <T> Operation<T> thenFail(Operation<T> operation) {
         return Operation.<T>of(operation.name(), context -> {
                     Object unused = operation.run(context);
-                    throw new IllegalStateException("no paper");
+                    throw new IllegalStateException("card declined");
                 })
                 .withRollback(Objects.requireNonNull(operation.rollback()));
     }
@@ -113,9 +113,9 @@ class OperationsInTransactionTests {
             assertThat(ops.log)
                     .containsExactly(
                             "charge a",
-                            "caught no paper",
+                            "caught card declined",
                             "charge b",
-                            "caught no paper",
+                            "caught card declined",
                             "refund b, FAILED",
                             "refund a, FAILED");
         }
@@ -150,11 +150,11 @@ class OperationsInTransactionTests {
         assertThat(ops.log)
                 .containsExactly(
                         "charge within",
-                        "caught no paper",
+                        "caught card declined",
                         "refund within, OUTER_FAILED",
                         "charge before",
                         "refund before, OUTER_FAILED",
-                        "caught no paper");
+                        "caught card declined");
     }
 
     @Test

@@ -32,7 +32,7 @@ class TimeoutTests {
         OperationHandle<String> blocker = ops.submitAndAwaitEntry(
                 Operation.of("before", context -> ops.blockUntilInterrupted()).withTimeout(null));
         OperationHandle<String> handle = ops.executor.submit(Operation.of("limited", context -> {
-                    ops.log.add("left " + context.remaining().orElseThrow());
+                    ops.log.add("remaining " + context.remaining().orElseThrow());
                     return ops.blockUntilInterrupted();
                 })
                 .withOptions(options -> options.withDeadline(Duration.ofSeconds(3))));
@@ -49,7 +49,7 @@ class TimeoutTests {
         OperationReport report = awaitReport(handle);
         assertThat(report.waited()).isEqualTo(Duration.ofSeconds(2));
         assertThat(report.ran()).isEqualTo(SECOND);
-        assertThat(ops.log).containsExactly("left PT1S");
+        assertThat(ops.log).containsExactly("remaining PT1S");
     }
 
     @Test

@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Verifies that {@link TurnWalk} detects each mutation, that is, each deliberately weakened rule of the executor. */
+/**
+ * Verifies that {@link TurnWalk}, the random simulation of the executor, detects each mutation (a deliberately weakened
+ * rule).
+ */
 class TurnMutationTests {
 
     @ParameterizedTest(name = "{0}")
