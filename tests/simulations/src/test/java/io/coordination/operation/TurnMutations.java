@@ -4,7 +4,10 @@ import io.coordination.Mutant;
 import io.coordination.Mutation;
 import java.util.stream.Stream;
 
-/** A mutation (a deliberately introduced defect) for each rule of the operation executor. */
+/**
+ * A mutation (a deliberately introduced defect) for each rule of the operation executor, which represents each
+ * operation as a {@link Turn}.
+ */
 final class TurnMutations {
 
     private TurnMutations() {}

@@ -19,9 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A random walk: a seeded, randomized history of operations in virtual time. The walk simulates callers, bodies,
- * rollbacks, transactions and the timer. The production {@link OperationLifecycle} makes all other decisions, and the walk
- * executes its effects. A single seed determines the whole run.
+ * A random walk: a seeded, randomized history of operations (each represented by a {@link Turn}) in virtual time. The
+ * walk simulates callers, bodies, rollbacks, transactions and the timer. The production {@link OperationLifecycle}
+ * makes all other decisions, and the walk executes its effects. A single seed determines the whole run.
  */
 final class TurnWalk implements LifecycleEffects {
 

@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The invariants that every {@link TurnWalk} must satisfy, checked from outside the state machines. */
+/**
+ * The invariants that every {@link TurnWalk} (a randomized simulation of the operation executor) must satisfy, checked
+ * from outside the state machines.
+ */
 final class WalkInvariants {
 
     private final TurnWalk walk;

@@ -7,7 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation in a random walk: its scheduling state, its execution, and what an outside observer knows about both.
+ * An operation in a {@link TurnWalk} (a randomized simulation of the executor). It adds the simulated execution and the
+ * externally observed state to the scheduling state in {@link Turn}.
  */
 final class WalkOperation extends Turn {
 
