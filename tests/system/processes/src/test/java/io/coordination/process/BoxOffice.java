@@ -5,7 +5,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import java.util.function.Consumer;
 
-/** A bean with an annotated method, as a typical application would have. */
+/** A bean with a {@code @WithLock} method, as in a typical application. */
 class BoxOffice {
 
     private final DistributedLockManager locks;

@@ -137,7 +137,7 @@ final class Cluster implements AutoCloseable {
                 node, new ChildProcess(run, release.classPath(), arguments, directory.resolve(node + ".log"), history));
     }
 
-    /** Makes an instance acquire the lock of one seat and keep it until it receives another command. */
+    /** Makes an instance acquire the lock of one seat and hold it until the instance receives another command. */
     private Line holdSeat(String node) {
         child(node).send("hold " + SEAT);
         return child(node).awaitResponse(Kind.GRANTED);
