@@ -31,7 +31,7 @@ enum Store {
     }
 
     /**
-     * Starts the database to which the instances write.
+     * Starts the database to which the instances write during the test.
      *
      * @param log the log file for PostgreSQL
      */
