@@ -53,7 +53,7 @@ class PeerHealingTests {
         System.out.printf(
                 "healed: %d walks, %d crashes, all served within %.2f lease durations, %.0f %% of the" + " bound%n",
                 SEEDS, crashCount, (double) maxElapsed / LEASE.toNanos(), 100 * maxShareOfBound);
-        assertThat(maxShareOfBound).as("share of the bound").isLessThanOrEqualTo(1);
+        assertThat(maxShareOfBound).as("elapsed time as a fraction of the time bound").isLessThanOrEqualTo(1);
         assertThat(maxElapsed).as("some waiters were delayed by dead processes").isGreaterThan(LEASE.toNanos());
         assertThat(crashCount).isGreaterThan(3 * SEEDS);
     }

@@ -12,7 +12,7 @@ import io.coordination.peer.PeerInternals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the state that processes and voters retain for resources. */
+/** Tests that instances and voters eventually discard the state that they keep for each resource. */
 class PeerMemoryTests {
 
     /** A voter retains an unused record for at least this long, and at most twice as long. */

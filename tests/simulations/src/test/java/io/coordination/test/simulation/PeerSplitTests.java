@@ -24,7 +24,7 @@ class PeerSplitTests {
     private double maxDelaysToFirstGrant;
     private int maxMessages;
 
-    /** Covers every combination of which requester each of three voters receives first. */
+    /** Covers every combination of whose request arrives first at each of the three voters. */
     @ParameterizedTest
     @CsvSource({
         "2, false, 2, 23",

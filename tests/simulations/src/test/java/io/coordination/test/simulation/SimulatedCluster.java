@@ -83,7 +83,8 @@ final class SimulatedCluster {
     }
 
     /**
-     * Names are zero-padded to sort by number, because the name breaks ties between tickets issued at the same time.
+     * Returns the node id of a worker. It is zero-padded to sort by number, because the node id breaks ties between
+     * requests made at the same time.
      */
     static String worker(int number) {
         return String.format("worker-%03d", number);

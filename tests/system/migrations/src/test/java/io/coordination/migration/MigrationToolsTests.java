@@ -194,7 +194,7 @@ class MigrationToolsTests {
         migrate(database, "spring.flyway.enabled=true", "spring.profiles.active=rollback");
     }
 
-    /** An earlier release has the same file with fewer tables. */
+    /** Simulates an earlier release, whose script has the same file name but creates fewer tables. */
     @Test
     void releasesWithDifferentTablesStartInAnyOrder(@TempDir Path earlier) throws IOException {
         Database database = Server.POSTGRESQL.createEmptyDatabase();

@@ -28,7 +28,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Each feature reports the table that is missing, and the script for its database. */
+/** Verifies that each feature reports which table is missing, and which script creates it on this database. */
 @ExtendWith(OutputCaptureExtension.class)
 class MissingTablesTests {
 
@@ -57,7 +57,8 @@ class MissingTablesTests {
         Shop shop = context.getBean(Shop.class);
         Inbox inbox = context.getBean(Inbox.class);
         MessageId message = new MessageId(new ProcessId("box", 1), 1);
-        // The application's own beans would use notifications on PostgreSQL, and fall back to memory for a minute
+        // Create these directly, because the application's beans would use notifications on PostgreSQL and fall back to
+        // memory for a minute
         var mailbox = new TableMailbox(database.dataSource(), new MailboxTable(prefix + "mailbox"), TIMEOUT);
         var jobs = new JdbcJobStore(database.dataSource(), new JobTable(prefix + "job", ""), TIMEOUT);
         return List.of(

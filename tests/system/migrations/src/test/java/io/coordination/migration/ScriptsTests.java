@@ -19,7 +19,7 @@ import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
-/** The scripts produce the same schema as {@code initialize-schema: always}. */
+/** Verifies that the SQL scripts produce the same schema as {@code initialize-schema: always}. */
 class ScriptsTests {
 
     @ParameterizedTest

@@ -24,8 +24,8 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /**
- * The script for all tables also creates the state table, which determines where an application with Redis stores its
- * states.
+ * Tests where an application that uses Redis stores its states if the database also has the state table, which the
+ * all-tables script creates.
  */
 class StatesInRedisTests {
 

@@ -33,7 +33,7 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
 import org.springframework.web.socket.messaging.WebSocketStompClient;
 
-/** An application with its own STOMP broker. */
+/** Tests an application that has its own STOMP broker. */
 class ApplicationBrokerTests {
 
     @Test

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** DevTools restarts an application within its JVM, with new class loaders and on the same ports. */
+/**
+ * Tests a DevTools restart, which restarts the application within its JVM, with new class loaders and on the same
+ * ports.
+ */
 class DevToolsTests {
 
     private static final Pattern RUN_LINE_PATTERN = Pattern.compile("run (\\d) token (\\d+) loader (\\w+)");
