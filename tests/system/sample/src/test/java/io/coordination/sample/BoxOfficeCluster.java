@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Makes the test's application the first of three instances on free ports. The other two start in the same JVM, and
- * stop with the first. It is registered as a bean, so that tests can reach all three.
+ * stop with the first. This object is registered as a bean, so that tests can reach all three.
  */
 public final class BoxOfficeCluster implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 

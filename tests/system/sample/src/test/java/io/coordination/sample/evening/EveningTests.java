@@ -28,8 +28,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Simulates an evening of sales: runs the box office as three processes on PostgreSQL, and kills, pauses and
- * disconnects them during the sales. Afterwards the tickets, payments, responses and news (the seat updates sent to all
- * instances) must be consistent.
+ * disconnects them during the sales. Afterwards the tickets, payments, responses and the seat updates sent to all
+ * instances must be consistent.
  */
 @EnabledOnOs(OS.LINUX)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -184,7 +184,7 @@ class EveningTests {
         }
         for (String nodeId : BoxOfficeProcesses.NODE_IDS) {
             RestClient client = RestClient.create(processes.address(nodeId).toString());
-            Awaitility.await(nodeId + " receives the news")
+            Awaitility.await(nodeId + " receives the seat updates")
                     .atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> {
                         JsonNode news = client.get().uri("/api/news").retrieve().body(JsonNode.class);

@@ -36,7 +36,7 @@ class SeatNewsTests {
 
     private static final List<String> NODE_IDS = List.of("box-a", "box-b", "box-c");
 
-    /** Small enough that an instance's news board retains all updates of these seats. */
+    /** Small enough that each instance retains all updates of these seats. */
     private static final int SEAT_COUNT = 6;
 
     private static final int BUYERS_PER_SEAT = 6;

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 
-/** Fills every part of the page: rushes, sold and reserved seats, and locks and operations with waiters. */
+/**
+ * Populates every part of the page with data: results of rushes (bursts of concurrent purchases), sold and reserved
+ * seats, and locks and operations with waiters.
+ */
 final class BusyPage implements AutoCloseable {
 
     /** Positions among the 96 seats. No other test uses the last four. */
