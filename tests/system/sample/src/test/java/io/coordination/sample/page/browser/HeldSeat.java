@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Holds the lock of a seat until it is closed, with a number of waiters. */
+/** Holds the lock of a seat, with the given number of callers waiting for it, until this object is closed. */
 final class HeldSeat implements AutoCloseable {
 
     private final Resource seat;

@@ -39,7 +39,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Tests that incidents on three instances can be diagnosed and resolved on the Actuator page, which is served on a
- * management port under a path prefix. The third instance hides data.
+ * management port under a path prefix. The third instance runs with {@code hide-data} enabled.
  */
 class IncidentTests {
     private static final Map<String, ConfigurableApplicationContext> INSTANCES = new TreeMap<>();
