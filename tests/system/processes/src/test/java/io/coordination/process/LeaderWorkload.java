@@ -15,8 +15,8 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
 /**
- * The leader's workload. It writes with its term as the fencing token, and reports the leadership of the group like a
- * lease on a seat.
+ * The leader's workload. It writes with its term as the fencing token, and reports its leadership with the same events
+ * that {@link Load} reports for a lease on a seat.
  */
 class LeaderWorkload implements LeadershipListener {
 
