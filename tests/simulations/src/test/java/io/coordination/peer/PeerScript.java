@@ -74,7 +74,7 @@ final class PeerScript {
         member.start(mode);
     }
 
-    /** Restarts the instance with a new list of voters, and with the old list as its previous voters. */
+    /** Restarts the instance with a new list of voters, as in a rolling update that changes the list. */
     void rollOut(String node, String... voters) {
         restart(node, Recovery.modeAfterVoterChange(), voters);
     }

@@ -1,6 +1,6 @@
 package io.coordination.peer;
 
-/** Thrown when a walk violates an invariant. */
+/** Thrown when a randomized simulation ({@link PeerWalk}) violates an invariant. */
 final class PeerViolation extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -19,9 +19,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A short random interleaving of all events that can affect one resource between peers: requests, releases, renewals,
- * crashes with loss of state, and messages that are reordered, duplicated, delayed or lost. The seed determines the
- * entire walk. A tick is one millisecond, and leases last only two or three ticks, so that all kinds of events overlap.
+ * A random walk (a seeded, randomized simulation) that interleaves all events that can affect one resource between
+ * peers: requests, releases, renewals, crashes with loss of state, and messages that are reordered, duplicated, delayed
+ * or lost. The seed determines the entire walk. A tick is one millisecond, and leases last only two or three ticks, so
+ * that all kinds of events overlap.
  */
 final class PeerWalk {
 
@@ -35,7 +36,10 @@ final class PeerWalk {
     private static final Resource SEAT = Resource.named("seat");
     private static final int MAX_MESSAGES = 60;
 
-    /** The limit once the faults have stopped. Further messages are delivered in the next tick. */
+    /**
+     * The maximum number of messages delivered per tick once the faults have stopped. Further messages are delivered in
+     * the next tick.
+     */
     private static final int MAX_MESSAGES_PER_TICK = 200;
 
     private final SplittableRandom random;
@@ -81,7 +85,10 @@ final class PeerWalk {
         this.rolloutWeight = setting.has(Feature.ROLLOUTS) ? 5 + random.nextInt(40) : 0;
     }
 
-    /** The configured clock difference must also cover the lead of a hybrid clock over its wall clock. */
+    /**
+     * Returns a random clock skew. It leaves a margin, because the configured clock difference must also cover the lead
+     * of a hybrid clock over its wall clock.
+     */
     private long skewMicros() {
         int ticks = setting.clockTicks() + setting.excessSkewTicks();
         long max = ticks * MICROS_PER_TICK - MAX_CLOCK_LEAD_MICROS;
@@ -275,8 +282,8 @@ final class PeerWalk {
     }
 
     /**
-     * Checks that each voter whose grant the holder counts excludes other requesters, unless the voter has lost its
-     * state since.
+     * Checks that every voter whose grant the holder relies on still blocks other requesters, unless that voter has
+     * lost its state since.
      */
     private void requireExclusion(Member holder, Claim claim) {
         for (Member member : members) {
@@ -300,7 +307,8 @@ final class PeerWalk {
     }
 
     private void send(ProcessId from, String to, long run, long fingerprint, PeerMessage message) {
-        // Confirmations would use up the steps of a walk. PeerSimulation delivers them under faults.
+        // Skip release confirmations, because they would use up the limited steps of a walk. PeerSimulation delivers
+        // them under faults.
         if (!faultsStopped && message instanceof PeerMessage.OfVoter answer && answer.confirmsFree()) {
             return;
         }
@@ -382,8 +390,8 @@ final class PeerWalk {
          * @param usesCurrentVoters whether the process is configured with the current list of voters
          */
         void start(boolean usesCurrentVoters) {
-            // Until every voter on the list has recovered, starting voters must wait. That is the purpose of
-            // previous-members.
+            // Until every voter on the list has recovered, a starting voter must recover by waiting. The
+            // previous-members property enforces this.
             boolean isVoterChange = usesCurrentVoters && !isRolloutComplete() && setting.has(Feature.ROLLOUTS);
             group = usesCurrentVoters ? setting.group(voters) : group;
             incarnation = setting.has(Feature.REUSED_INCARNATIONS) ? 1 : incarnation + 1;
@@ -459,8 +467,8 @@ final class PeerWalk {
             }
             isMuted = false;
             tick();
-            // The earlier holder of the lease may have stopped since, and a current holder renews the lease before
-            // using it.
+            // The thread that held the lease in the snapshot may have stopped since. An active holder renews the lease
+            // before using it.
             Claim claim = claim();
             if (claim != null) {
                 step((node, now) -> node.renew(request(claim.ticket, now), answer -> {}, now));

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The settings of a {@link PeerWalk}. Immutable. Its string form is the Java expression that creates it. */
+/**
+ * The settings of a {@link PeerWalk}, a randomized simulation of the peer protocol. Immutable. Its string form is the
+ * Java expression that creates it.
+ */
 final class PeerWalkSetting {
 
     private final String expression;
@@ -69,7 +72,7 @@ final class PeerWalkSetting {
         return copyWith("withVoters(" + count + ")", copy -> copy.voters = count);
     }
 
-    /** Sets the number of instances without a vote. */
+    /** Sets the number of workers, that is, non-voting instances. */
     PeerWalkSetting withWorkers(int count) {
         return copyWith("withWorkers(" + count + ")", copy -> copy.workers = count);
     }

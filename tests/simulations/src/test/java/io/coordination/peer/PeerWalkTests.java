@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PeerWalkTests {
 
     /**
-     * At least three times the number of seeds needed to detect any weakened rule that is not rare.
-     * {@code scripts/simulate} runs more.
+     * The number of seeds for each setting of {@link PeerWalk}, a randomized simulation. It is at least three times the
+     * number needed to detect any mutation except the rarely triggered ones. {@code scripts/simulate} runs more.
      */
     static final long SEEDS = 1_100;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Interns the sets of envelopes that one instance has sent, so that each set is identified by a number. */
+/** Interns the sets of envelopes that one instance has sent, so that each set is identified by an integer id. */
 final class SentSets {
 
     static final int EMPTY = 0;
@@ -38,9 +38,9 @@ final class SentSets {
     }
 
     /**
-     * Returns the number of the set with the given envelopes added.
+     * Returns the id of the set with the given envelopes added.
      *
-     * @param step the unique number of the step that adds them
+     * @param step the unique id of the step that adds them
      */
     int with(int set, int step, int[] otherValues) {
         if (otherValues.length == 0) {
@@ -67,7 +67,7 @@ final class SentSets {
                 || inclusions.computeIfAbsent(set, other, () -> isSubset(sets.get(other), sets.get(set)));
     }
 
-    /** Returns the union of the given sets. */
+    /** Returns the envelopes in the union of the given sets, sorted. */
     int[] unionOf(IntStream setIds) {
         long[] union = new long[bitByEnvelope.size() / 64 + 1];
         setIds.distinct().forEach(set -> {

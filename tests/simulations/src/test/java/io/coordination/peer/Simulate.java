@@ -16,7 +16,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** Runs longer searches for protocol violations than fit into a regular build. Started by {@code scripts/simulate}. */
+/**
+ * Runs longer searches for protocol violations than fit into a regular build. A walk is one seeded run of the
+ * randomized simulation {@link PeerWalk}. Started by {@code scripts/simulate}.
+ */
 public final class Simulate {
 
     private static final int BATCH_SIZE = 1_000;
@@ -156,19 +159,19 @@ public final class Simulate {
 
     static Map<String, PeerWalkSetting> settings() {
         Map<String, PeerWalkSetting> settings = new LinkedHashMap<>();
-        settings.put("three voters that wait", PeerWalkSetting.WAITING);
-        settings.put("five voters that wait", PeerWalkSetting.WAITING.withVoters(5));
-        settings.put("three voters that read", PeerWalkSetting.READING);
-        settings.put("five voters that read", PeerWalkSetting.READING.withVoters(5));
-        settings.put("three voters, fresh", PeerWalkSetting.FRESH);
-        settings.put("voters come and go", PeerWalkSetting.READING.with(Feature.ROLLOUTS));
+        settings.put("3 voters, recovery by waiting", PeerWalkSetting.WAITING);
+        settings.put("5 voters, recovery by waiting", PeerWalkSetting.WAITING.withVoters(5));
+        settings.put("3 voters, recovery by reading", PeerWalkSetting.READING);
+        settings.put("5 voters, recovery by reading", PeerWalkSetting.READING.withVoters(5));
+        settings.put("3 voters, cold start", PeerWalkSetting.FRESH);
+        settings.put("voter list changes", PeerWalkSetting.READING.with(Feature.ROLLOUTS));
         settings.put(
-                "clocks far apart",
+                "large clock skew",
                 PeerWalkSetting.READING
                         .with(Feature.DATA_DIRECTORIES)
                         .with(Feature.SNAPSHOTS)
                         .withExcessSkewTicks(20));
-        settings.put("machines set back", PeerWalkSetting.READING.with(Feature.SNAPSHOTS));
+        settings.put("snapshot restores", PeerWalkSetting.READING.with(Feature.SNAPSHOTS));
         return settings;
     }
 

@@ -24,11 +24,11 @@ final class StateDigest {
     private static final Map<Class<?>, List<NamedField>> FIELDS_BY_CLASS = new ConcurrentHashMap<>();
 
     /**
-     * Fields that are omitted, for three reasons. Some affect only the response to the caller, so no message or grant
-     * depends on them. Others depend on whether all voters have responded, and determine only the time and the
-     * recipients of the next request. In the explored settings both are fixed: the request follows after a third of a
-     * lease if that is less than {@code retry}, and goes to all voters as long as none has granted. The last clock
-     * reading is omitted because the clocks never jump.
+     * Fields that are left out of the digest, for one of three reasons. First, some affect only the response to the
+     * caller, so no message or grant depends on them. Second, some determine only when and to whom the next request is
+     * sent, depending on whether all voters have responded. Both are fixed in the explored settings: the request
+     * follows after a third of a lease if that is less than {@code retry}, and goes to all voters as long as none has
+     * granted. Third, the last clock reading is irrelevant because the clocks never jump.
      */
     private static final Set<String> IGNORED_FIELDS = Set.of(
             "Vote.holder",
@@ -42,8 +42,8 @@ final class StateDigest {
             "PeerNode.lastReading");
 
     /**
-     * Fields that are omitted while no attempt awaits a response or the lease is held: when the attempt would be
-     * abandoned, and which request blocks it.
+     * Fields that are omitted if no acquisition attempt is awaiting a response, or if the lease is held. They record
+     * when the attempt would be abandoned and which request blocks it.
      */
     private static final Set<String> ATTEMPT_FIELDS =
             Set.of("PendingReplies.calledAt", "Vote.queued", "Vote.behindEarlier");

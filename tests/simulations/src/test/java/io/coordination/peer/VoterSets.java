@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The possible behaviors of one voter up to a given time. Voters communicate only with requesters, never with each
- * other. A voter's actions, their order, and what it defers are therefore independent of the other voters, except
- * through the messages that it exchanges with requesters. So instead of one state at a time, each set contains all
- * states that the voter can be in, together with the messages that it has sent. When one of its messages arrives, the
- * set is narrowed to the states in which that message was sent.
+ * The sets of states that one voter can be in up to a given time, for exhaustive state exploration. Voters communicate
+ * only with requesters, never with each other. A voter's actions, their order, and the work it defers are therefore
+ * independent of the other voters, except through the messages that it exchanges with requesters. So instead of one
+ * state at a time, each set contains all states that the voter can be in, together with the messages that it has sent.
+ * When one of its messages arrives, the set is narrowed to the states in which that message was sent.
  *
- * <p>If two states differ only in their sent messages, the state that has sent fewer is omitted, because it can do
- * nothing that the other cannot. Messages are never removed here, but the additional messages need never arrive.
+ * <p>If two states differ only in their sent messages, the state that has sent a subset of them is omitted. The other
+ * state covers all of its behaviors, because the additional messages may never be delivered.
  */
 final class VoterSets {
 
@@ -170,7 +170,7 @@ final class VoterSets {
         return sets.size();
     }
 
-    /** Returns whether every future of the other set is also possible from this set. */
+    /** Returns whether every behavior that is possible from the other set is also possible from this set. */
     boolean covers(int set, int other) {
         return set == other || covers.computeIfAbsent(set, other, () -> computeCovers(sets.get(other), sets.get(set)));
     }

@@ -3,7 +3,7 @@ package io.coordination.peer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The simulated data directory of one voter in a {@link PeerWalk}. It survives a crash. */
+/** The simulated data directory of one voter in a {@link PeerWalk} (a randomized simulation). It survives a crash. */
 final class WalkDisk {
 
     private final List<Long> pendingWrites = new ArrayList<>();

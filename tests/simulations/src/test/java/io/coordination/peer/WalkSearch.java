@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Runs random walks ({@link PeerWalk}) until one of them violates an invariant. */
+/** Runs seeded, randomized simulations ({@link PeerWalk}) until one of them violates an invariant. */
 final class WalkSearch {
 
     static final int STEPS = 320;

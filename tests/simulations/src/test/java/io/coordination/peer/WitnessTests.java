@@ -440,7 +440,7 @@ class WitnessTests {
         });
     }
 
-    /** This requirement of a rollout is a setting, not a rule that could be weakened. */
+    /** Tests an operating requirement of a rollout. It depends on a setting, so there is no mutation for it. */
     @Test
     void previousVotersAreRemovedTooSoon() {
         for (Recovery.Mode mode : List.of(Recovery.Mode.WAIT, Recovery.Mode.READ_OR_WAIT)) {
