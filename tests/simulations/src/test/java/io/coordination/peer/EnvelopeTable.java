@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Assigns numbers to envelopes, with the same number for equal envelopes, and maps them under a renaming of the voters.
+ * Interns envelopes, so that equal envelopes have the same number. Also maps an envelope to its equivalent under a
+ * renaming (a permutation of the voters' names).
  */
 final class EnvelopeTable {
 
