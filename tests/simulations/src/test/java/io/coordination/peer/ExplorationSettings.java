@@ -12,7 +12,10 @@ final class ExplorationSettings {
     /** No voter restarts and no time passes, but each requester may request the lease twice. */
     static final ExplorationBounds REPEATED_REQUESTS = new ExplorationBounds(2, 3, 0, 2, 0, Recovery.Mode.WAIT);
 
-    /** A weakened rule, and the bounds within which the exploration detects it. */
+    /**
+     * A protocol rule that a {@link Mutation} weakens, and the bounds within which the exploration detects the
+     * resulting violation.
+     */
     record WeakenedRule(Mutation mutation, ExplorationBounds bounds) {
 
         @Override

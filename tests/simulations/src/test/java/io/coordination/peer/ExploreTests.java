@@ -15,7 +15,7 @@ class ExploreTests {
 
     private static final ExplorationBounds NO_TICKS = new ExplorationBounds(1, 1, 0, 2, 0, Recovery.Mode.WAIT);
 
-    /** A lease expires and a restarted voter rejoins with the first tick. */
+    /** Bounds in which a lease expires, and a restarted voter rejoins, after a single tick. */
     private static final ExplorationBounds SHORT_LEASE = new ExplorationBounds(1, 1, 1, 1, 1, Recovery.Mode.WAIT);
 
     @Test

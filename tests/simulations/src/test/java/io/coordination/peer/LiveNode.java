@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A real {@link PeerNode} together with its environment: the caller that makes requests, and the messages that the node
- * has sent.
+ * has sent. A tenure is one continuous period of holding the lease.
  */
 final class LiveNode {
 

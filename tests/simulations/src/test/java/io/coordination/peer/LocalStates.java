@@ -50,7 +50,10 @@ final class LocalStates {
         }
     }
 
-    /** A cached state: how it was first reached, and its observable properties. */
+    /**
+     * A cached state: how it was first reached, and its observable properties. A tenure is one continuous period of
+     * holding the lease.
+     */
     private record KnownState(
             int before,
             int event,
@@ -160,8 +163,8 @@ final class LocalStates {
     }
 
     /**
-     * Verifies that states with the same fingerprint behave equally. For each state that was reached on two paths,
-     * every step computed after one path is repeated after the other.
+     * Verifies that states with the same digest behave equally. For each state that was reached on two paths, every
+     * step computed after one path is repeated after the other.
      *
      * @return the number of steps compared
      */

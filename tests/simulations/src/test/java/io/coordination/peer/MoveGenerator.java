@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moves that one node can make next from a row of the {@link ClusterStates}.
+ * Generates the moves that one node can make next from a row (a set of cluster states) of {@link ClusterStates}.
  *
  * <p>A <em>silent</em> event is a message arrival or a tick after which the node sends nothing and neither acquires nor
  * loses the lease. It commutes with the events of other nodes, because they never remove a message and cannot observe

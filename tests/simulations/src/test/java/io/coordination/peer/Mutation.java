@@ -7,8 +7,9 @@ import io.coordination.Mutant;
  *
  * @param rule the number of the rule and a description of the weakening
  * @param expected a regular expression for the violation that the search finds
- * @param isRare whether detection takes more than a few hundred walks. If so, {@code scripts/simulate --mutations}
- *     searches for it, and a witness (a scripted scenario) demonstrates it in the build
+ * @param isRare whether detection takes more than a few hundred {@linkplain PeerWalk random walks}. If so,
+ *     {@code scripts/simulate --mutations} searches for it, and a witness (a scripted scenario) demonstrates it in the
+ *     build
  * @param setting the setting in which to search
  * @param mutant the code without the rule
  */

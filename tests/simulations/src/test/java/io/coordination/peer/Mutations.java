@@ -4,7 +4,10 @@ import io.coordination.Mutant;
 import io.coordination.peer.PeerWalkSetting.Feature;
 import java.util.stream.Stream;
 
-/** Every rule of the protocol, weakened one at a time, with the violation that results. */
+/**
+ * Lists a {@link Mutation} for every rule of the protocol. Each one weakens a single rule and names the violation that
+ * results.
+ */
 final class Mutations {
 
     private static final String TWO_HOLDERS = "two holders.*";
@@ -72,7 +75,7 @@ final class Mutations {
                         WAITING,
                         Mutant.of(VoterRecord.class, "isFromNewTenure(lease, request)", "false")),
                 common(
-                        "V7 nothing is pushed",
+                        "V7 grants are never pushed to waiters",
                         LIVENESS_VIOLATION,
                         WAITING,
                         Mutant.of(

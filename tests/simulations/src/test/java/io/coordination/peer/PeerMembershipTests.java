@@ -106,7 +106,7 @@ class PeerMembershipTests {
                                 .hasMessageContaining("coordination.node-id"));
     }
 
-    /** The lock manager has not yet been notified that the lease is no longer reliable. */
+    /** After a suspension, the lock manager has not yet been notified that the lease is no longer reliable. */
     @Test
     void leaseHeldAcrossSuspensionIsNotGrantedAgainLocally() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Verifies that the random walks detect each weakened rule. Rarely detected mutations are run by
- * {@code scripts/simulate --mutations}.
+ * Verifies that the {@linkplain PeerWalk random walks} detect each weakened protocol rule. Rarely detected mutations
+ * are run by {@code scripts/simulate --mutations}.
  */
 class PeerMutationTests {
 
