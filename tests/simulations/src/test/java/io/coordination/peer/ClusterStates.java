@@ -8,9 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of all nodes at one time: the requesters and what is known about the voters. A row of numbers represents
  * many states, namely the states of the requesters combined with any of the states that each voter can be in
- * ({@link VoterSets}). While a restarted voter recovers by reading from the other voters, it depends on them. A
- * renaming is a permutation of the voters' names. Its state is then stored as a separate number, and its earlier states
- * remain only as the messages that it may have sent. Once it has rejoined, it is treated like the other voters again.
+ * ({@link VoterSets}). A renaming is a permutation of the voters' names.
+ *
+ * <p>While a restarted voter recovers by reading from the other voters, it depends on them. Its state is then stored as
+ * a separate number, and its earlier states remain only as the messages that it may have sent. Once it has rejoined, it
+ * is treated like the other voters again.
  */
 final class ClusterStates {
 
