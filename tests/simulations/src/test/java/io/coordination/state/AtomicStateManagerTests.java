@@ -55,7 +55,10 @@ class AtomicStateManagerTests {
         managers.close();
     }
 
-    /** Starts a machine that moves from "a" to "b" on "go", and returns on "back". */
+    /**
+     * Starts a machine that moves from "a" to "b" on the event "go", and returns on "back". The customizer configures
+     * the "go" transition.
+     */
     private AtomicStateManager<String, String> start(UnaryOperator<TransitionBuilder<String, String>> go) {
         AtomicStateManager<String, String> machine = managers.start(StateDefinition.<String, String>named("thing")
                 .initial("a")

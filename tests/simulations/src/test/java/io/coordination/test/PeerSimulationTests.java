@@ -14,8 +14,8 @@ class PeerSimulationTests {
     private static final int SEED_COUNT = 200;
 
     /**
-     * Conditions outside the guarantees that occur in some runs. The writes that a fenced register accepts are checked
-     * in those runs too.
+     * Conditions under which mutual exclusion is not guaranteed, and which occur in some runs. Writes protected by
+     * fencing tokens are still checked in those runs.
      */
     private static final List<String> EXEMPTIONS =
             List.of("CLOCK_RATES", "WALL_CLOCKS", "BOTH_CLOCKS_LIE", "TWO_LIVE_PROCESSES", "FRESH_WITH_SURVIVOR");

@@ -25,7 +25,10 @@ class PeerAvailabilityTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
-    /** How long a voter excludes others from a lease, and how long it stays out of voting after losing its state. */
+    /**
+     * How long a voter reserves a granted lease for its holder. It is also the quarantine: the time for which a voter
+     * does not vote after losing its state.
+     */
     private static final long EXCLUSION_NANOS = LEASE.toNanos() * 1_021 / 1_000;
 
     private static final long RETRY_NANOS = 200 * NANOS_PER_MILLI;
@@ -176,8 +179,8 @@ class PeerAvailabilityTests {
 
     /**
      * Crashed voters must wait until every lease that they may have granted has expired, because no other voter can
-     * report those leases. Their token floor is then their wall clock, so an earlier waiter must choose a new fencing
-     * token base, which takes two more message delays.
+     * report those leases. They then accept only fencing tokens above their wall clock time, so an earlier waiter must
+     * choose a higher token, which takes two more message delays.
      */
     @Test
     void waitersAreServedAfterAMajorityLeavesQuarantine() {

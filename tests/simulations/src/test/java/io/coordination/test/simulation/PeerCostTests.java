@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the cost of acquiring, renewing, waiting and handing over, in messages and message delays, when nothing fails.
+ * Tests the cost of acquiring, renewing, waiting and handing over when nothing fails. The cost is measured in messages
+ * and in message delays (one-way network latencies).
  */
 class PeerCostTests {
 
@@ -135,8 +136,8 @@ class PeerCostTests {
     }
 
     /**
-     * Tickets issued in the same microsecond have the same fencing token base, so the next waiter is notified and
-     * chooses a new one.
+     * Lock requests made in the same microsecond propose the same fencing token base, so the next waiter is notified
+     * that its base is stale and chooses a new one.
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 10, 100})
