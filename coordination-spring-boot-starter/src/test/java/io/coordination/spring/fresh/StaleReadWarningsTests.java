@@ -107,7 +107,7 @@ class StaleReadWarningsTests {
         assertThat(log)
                 .containsOnlyOnce(SNAPSHOT_WARNING)
                 .contains(
-                        Bank.Service.class.getName() + ".audited may read stale data",
+                        Bank.Service.class.getName() + ".runAudited may read stale data",
                         "REPEATABLE READ",
                         "READ_COMMITTED");
     }

@@ -32,7 +32,7 @@ class ElectionMutationTests {
                                 Mutant.of(
                                         Ballot.class,
                                         "sort(CANDIDATE_ORDER)",
-                                        "sort(Comparator.comparingLong(Candidate::seenMessageCount).reversed().thenComparing(Candidate::process))")),
+                                        "sort(Comparator.comparingLong(Candidate::knowledge).reversed().thenComparing(Candidate::process))")),
                         InjectedDefect.NONE),
                 Arguments.of(
                         new Mutation("an election needs no lock", ".* has two winners: .*", Mutant.NONE),

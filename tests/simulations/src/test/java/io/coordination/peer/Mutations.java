@@ -40,7 +40,7 @@ final class Mutations {
                         "V2 the exclusion is one tick short",
                         ANY_SAFETY_VIOLATION,
                         WAITING,
-                        Mutant.of(VoterRecord.class, "exclusion(leaseNanos)", "$0 - PeerWalk.TICK")),
+                        Mutant.of(VoterRecord.class, "exclusion(leaseNanos)", "$0 - PeerWalk.NANOS_PER_TICK")),
                 common(
                         "V3 a pushed grant echoes a newer stamp",
                         ANY_SAFETY_VIOLATION,
@@ -48,7 +48,7 @@ final class Mutations {
                         Mutant.of(
                                 VoterRecord.class,
                                 "entry.stamp, entry.tokenBase",
-                                "new Moment(entry.stamp.nanos() + PeerWalk.TICK, entry.stamp.micros() + PeerWalk.TICK / 1_000), entry.tokenBase")),
+                                "new Moment(entry.stamp.nanos() + PeerWalk.NANOS_PER_TICK, entry.stamp.micros() + PeerWalk.NANOS_PER_TICK / 1_000), entry.tokenBase")),
                 common(
                         "V4 a FREE matches the owner only",
                         ANY_SAFETY_VIOLATION,
@@ -174,7 +174,7 @@ final class Mutations {
                         "R4 the deadline uses a late timer",
                         ANY_SAFETY_VIOLATION,
                         WAITING,
-                        Mutant.of(Claim.class, "times().margin()", "$0 + PeerWalk.TICK")),
+                        Mutant.of(Claim.class, "times().margin()", "$0 + PeerWalk.NANOS_PER_TICK")),
                 common(
                         "R5 FREE is sent before the holder stops",
                         ANY_SAFETY_VIOLATION,
@@ -241,8 +241,8 @@ final class Mutations {
                         "S5 a tick less of quarantine",
                         ANY_SAFETY_VIOLATION,
                         WAITING,
-                        Mutant.of(Recovery.class, "+ context.times().quarantine()", "$0 - PeerWalk.TICK")
-                                .and(Recovery.class, ">= context.times().quarantine()", "$0 - PeerWalk.TICK")),
+                        Mutant.of(Recovery.class, "+ context.times().quarantine()", "$0 - PeerWalk.NANOS_PER_TICK")
+                                .and(Recovery.class, ">= context.times().quarantine()", "$0 - PeerWalk.NANOS_PER_TICK")),
                 rare(
                         "S7 the floor is not the wall clock",
                         TOKEN_NOT_INCREASING,
