@@ -19,7 +19,7 @@ final class JobMutations {
      * The code that records the end of a run. The JVM cannot redefine the record {@link JobState}, because its
      * components have annotations, so this call to it is mutated instead.
      */
-    private static final String END_OF_RUN_CODE = "state.after(claim, result, settings)";
+    private static final String END_OF_RUN_CODE = "state.withRunEnded(claim, result, settings)";
 
     private JobMutations() {}
 
@@ -137,7 +137,7 @@ final class JobMutations {
                         Mutant.of(
                                 LocalRun.class,
                                 END_OF_RUN_CODE,
-                                "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.CRASHED, null) : result, settings)")),
+                                "state.withRunEnded(claim, result.outcome() == Outcome.FAILED ? claim.toJobRun(now.time(), Outcome.CRASHED, null) : result, settings)")),
                 new Mutation(
                         "a run claims the job again after its retry",
                         "a crashed run claims the job again after a later run",
@@ -221,6 +221,6 @@ final class JobMutations {
                         Mutant.of(
                                 LocalRun.class,
                                 END_OF_RUN_CODE,
-                                "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.SUCCEEDED, null) : result, settings)")));
+                                "state.withRunEnded(claim, result.outcome() == Outcome.FAILED ? claim.toJobRun(now.time(), Outcome.SUCCEEDED, null) : result, settings)")));
     }
 }
