@@ -357,7 +357,7 @@ class ArchitectureTests {
                 actual.add(type.getName());
             }
         }
-        SortedSet<String> expected = new TreeSet<>(PUBLIC_TYPES.lines().toList());
+        SortedSet<String> expected = new TreeSet<>(PUBLIC_TYPES.lineCount().toList());
         assertSoftly(softly -> {
             softly.assertThat(difference(actual, expected))
                     .as("public types that are not listed")
@@ -386,9 +386,9 @@ class ArchitectureTests {
         SortedMap<Path, Long> oversizedFiles = new TreeMap<>();
         try (Stream<Path> files = Files.walk(Path.of(System.getProperty("basedir", "."), "src/main/java"))) {
             files.filter(file -> file.toString().endsWith(".java")).forEach(file -> {
-                long lines = lines(file);
-                if (lines > MAX_LINES) {
-                    oversizedFiles.put(file, lines);
+                long lineCount = lineCount(file);
+                if (lineCount > MAX_LINES) {
+                    oversizedFiles.put(file, lineCount);
                 }
             });
         }
@@ -461,9 +461,9 @@ class ArchitectureTests {
         return difference;
     }
 
-    private static long lines(Path file) {
-        try (Stream<String> lines = Files.lines(file)) {
-            return lines.count();
+    private static long lineCount(Path file) {
+        try (Stream<String> lineCount = Files.lineCount(file)) {
+            return lineCount.count();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -46,18 +46,15 @@ class FileCyclesTests {
         for (JavaClass type : ProductClasses.ALL) {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 dependencies
-                        .computeIfAbsent(topLevelClass(type), key -> new HashSet<>())
-                        .add(topLevelClass(dependency.getTargetClass().getBaseComponentType()));
+                        .computeIfAbsent(topLevelClassOf(type), key -> new HashSet<>())
+                        .add(topLevelClassOf(dependency.getTargetClass().getBaseComponentType()));
             }
         }
         Map<JavaClass, Set<JavaClass>> reachable = new HashMap<>();
-        dependencies
-                .keySet()
-                .forEach(topLevelClass ->
-                        reachable.put(topLevelClass, collectReachable(topLevelClass, new HashSet<>())));
+        dependencies.keySet().forEach(file -> reachable.put(file, collectReachable(file, new HashSet<>())));
         Set<String> cycles = new TreeSet<>();
-        reachable.forEach((topLevelClass, reachableFiles) -> cycles.add(reachableFiles.stream()
-                .filter(other -> reachable.getOrDefault(other, Set.of()).contains(topLevelClass))
+        reachable.forEach((file, reachableFiles) -> cycles.add(reachableFiles.stream()
+                .filter(other -> reachable.getOrDefault(other, Set.of()).contains(file))
                 .map(JavaClass::getSimpleName)
                 .sorted()
                 .collect(Collectors.joining(" "))));
@@ -72,7 +69,7 @@ class FileCyclesTests {
         return visited;
     }
 
-    private static JavaClass topLevelClass(JavaClass type) {
-        return type.getEnclosingClass().map(FileCyclesTests::topLevelClass).orElse(type);
+    private static JavaClass topLevelClassOf(JavaClass type) {
+        return type.getEnclosingClass().map(FileCyclesTests::topLevelClassOf).orElse(type);
     }
 }

@@ -67,12 +67,12 @@ final class Broadcast {
     /**
      * Starts joining. The caller must call {@link #tick} afterwards.
      *
-     * @param areRunning whether all of these instances are known to be running now
+     * @param areAllRunning whether all of these instances are known to be running now
      * @param nodes the node ids of the other listed or registered instances
      */
-    void start(boolean areRunning, Collection<String> nodes, long now) {
+    void start(boolean areAllRunning, Collection<String> nodes, long now) {
         nodes.forEach(node -> awaitedNodes.add(node, now));
-        joinProtocol.start(areRunning ? Set.copyOf(nodes) : null, now);
+        joinProtocol.start(areAllRunning ? Set.copyOf(nodes) : null, now);
     }
 
     /** Notifies all other processes that they need not wait for this process. */
@@ -114,7 +114,7 @@ final class Broadcast {
             hasCapacity = window.hasCapacity(bytes, now);
         }
         if (!hasCapacity) {
-            membership.scheduleCapacityCheck(now);
+            membership.scheduleEarlyCheck(now);
         }
         return hasCapacity && isReadyToPublish();
     }
@@ -123,12 +123,12 @@ final class Broadcast {
      * Discards the messages retained for stopped processes before they delay a publisher. Returns whether it did so.
      */
     private boolean reclaimCapacity(long now) {
-        boolean isNeeded = processes.isRetainingForStoppedProcess() && window.isRetainingTooMuch();
-        if (isNeeded) {
+        boolean shouldEvict = processes.isRetainingForStoppedProcess() && window.isRetainingTooMuch();
+        if (shouldEvict) {
             membership.evictStopped();
             onAwaitedProcessRemoved(now);
         }
-        return isNeeded;
+        return shouldEvict;
     }
 
     boolean canPublishInHandler(int bytes) {
@@ -304,7 +304,7 @@ final class Broadcast {
         }
         stability.onRemoteProgress(remoteProcess);
         if (!reclaimCapacity(now) && window.isCongested()) {
-            membership.scheduleCapacityCheck(now);
+            membership.scheduleEarlyCheck(now);
         }
     }
 

@@ -59,11 +59,11 @@ class CommittedMessages {
      * Handlers never wait, because other instances may be waiting for them.
      */
     final void reserve(PendingMessage message) {
-        Duration wait =
+        Duration timeout =
                 HandlerCall.isHandling() ? Duration.ZERO : message.options().waitAtMost();
         InterruptedException interrupt = null;
         try {
-            if (capacity.tryAcquire(reservedBytes(message), wait.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (capacity.tryAcquire(reservedBytes(message), timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return;
             }
         } catch (InterruptedException interrupted) {
@@ -172,7 +172,7 @@ class CommittedMessages {
         while (true) {
             try {
                 var unused = target.publish(message.topic(), message.payload(), options)
-                        .whenComplete((id, failure) -> published(message, id, failure));
+                        .whenComplete((id, failure) -> onPublishCompleted(message, id, failure));
                 return;
             } catch (RuntimeException | Error failure) {
                 if (!isTransient(failure)) {
@@ -201,10 +201,10 @@ class CommittedMessages {
                 && (refused.reason() == Reason.NO_ROOM || refused.reason() == Reason.NOT_JOINED);
     }
 
-    private void published(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {
-        MessageId published = failure instanceof NotConfirmedException timedOut ? timedOut.message() : id;
-        if (published != null) {
-            onSent(message, published);
+    private void onPublishCompleted(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {
+        MessageId publishedId = failure instanceof NotConfirmedException timedOut ? timedOut.message() : id;
+        if (publishedId != null) {
+            onSent(message, publishedId);
             finish(message, id, failure);
         } else if (failure != null) {
             finish(message, null, message.toPublishFailure(failure));
@@ -228,7 +228,7 @@ class CommittedMessages {
     private void execute(Runnable task) {
         try {
             workers.execute(task);
-        } catch (RuntimeException | Error refused) {
+        } catch (RuntimeException | Error rejected) {
             // No thread is available. Run the task on the calling thread, or dependents would wait forever
             task.run();
         }

@@ -15,7 +15,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
 
     private final KnownProcesses processes;
     private final BroadcastEffects effects;
-    private final GapRepair repair;
+    private final GapRepair gapRepair;
     private final DigestSender digests;
     private final StabilityTracker stability;
     private final CausalOrder<ProcessId> order = new CausalOrder<>();
@@ -32,12 +32,12 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
     DeliveryTracker(
             KnownProcesses processes,
             BroadcastEffects effects,
-            GapRepair repair,
+            GapRepair gapRepair,
             DigestSender digests,
             StabilityTracker stability) {
         this.processes = processes;
         this.effects = effects;
-        this.repair = repair;
+        this.gapRepair = gapRepair;
         this.digests = digests;
         this.stability = stability;
     }
@@ -111,7 +111,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
         SenderLog dependencyLog = processes.getOrCreateLog(missingMessage.sender());
         if (dependencyLog != null && !processes.isLinked(missingMessage.sender())) {
             dependencyLog.advanceKnown(missingMessage.number());
-            repair.checkForGaps(dependencyLog, false, now);
+            gapRepair.checkForGaps(dependencyLog, false, now);
         }
         return missingMessage.sender();
     }
@@ -127,7 +127,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
         log.markNextDelivered(clock);
         if (log.next() == null) {
             // Another sender's message may have unblocked this sender. Repair its next gap without waiting for a digest
-            repair.checkForGaps(log, true, now);
+            gapRepair.checkForGaps(log, true, now);
         }
         if (log.delivered() == 1) {
             stability.onNewSender();
@@ -181,7 +181,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
             if (log != null) {
 
                 log.markHandledThrough(next.number());
-                digests.handled(log, now);
+                digests.onHandled(log, now);
                 if (next.published.guarantee() == Guarantee.HANDLED) {
                     digests.confirm(log.sender, now);
                 }

@@ -63,7 +63,7 @@ final class DigestSender {
         effects.scheduleTick(remote.nextDigestAt);
     }
 
-    void handled(SenderLog log, long now) {
+    void onHandled(SenderLog log, long now) {
         if (++log.unreportedCount >= maxUnreported) {
             scheduleDigest(now);
         } else {

@@ -97,7 +97,7 @@ final class DurableMessages extends CommittedMessages {
         for (PendingMessage message : committed) {
             Row row = Objects.requireNonNull(message.row());
             rows.add(row);
-            ids.add(row.id() == null ? new MessageId(Envelope.sender(self), ++lastNumber) : row.id());
+            ids.add(row.id() == null ? new MessageId(Envelope.outboxSender(self), ++lastNumber) : row.id());
         }
         Set<String> claimed = claim(rows, ids);
         List<PendingMessage> ready = new ArrayList<>();
@@ -108,7 +108,8 @@ final class DurableMessages extends CommittedMessages {
             } else {
                 // Another instance considered this instance dead, or this instance is closing
                 workers.execute(() -> message.stage()
-                        .completeExceptionally(message.toPublishFailure(new IllegalStateException("The message is not claimed by this instance."))));
+                        .completeExceptionally(message.toPublishFailure(
+                                new IllegalStateException("The message is not claimed by this instance."))));
             }
         }
         pendingCount.addAndGet(ready.size());
@@ -152,11 +153,12 @@ final class DurableMessages extends CommittedMessages {
     private void removeHandled() {
         MessagesStatus status = target.status();
         long handled = status.clock().get(self.toString()) - status.unhandledMessages();
-        Map<Long, String> done = Map.copyOf(publishedKeys.headMap(handled, true));
+        Map<Long, String> removableKeys = Map.copyOf(publishedKeys.headMap(handled, true));
         try {
-            if (!done.isEmpty()) {
-                outbox.remove(done.values());
-                done.forEach((number, key) -> pendingCount.addAndGet(publishedKeys.remove(number, key) ? -1 : 0));
+            if (!removableKeys.isEmpty()) {
+                outbox.remove(removableKeys.values());
+                removableKeys.forEach(
+                        (number, key) -> pendingCount.addAndGet(publishedKeys.remove(number, key) ? -1 : 0));
             }
         } catch (RuntimeException failure) {
             log.warn("Handled durable messages could not be removed from the outbox: {}", failure.toString());

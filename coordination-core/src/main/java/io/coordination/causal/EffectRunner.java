@@ -119,7 +119,7 @@ final class EffectRunner implements BroadcastEffects {
                 bytes -> stepper.act(now -> broadcast.cutRequests.onCutTaken(requester, attempt, bytes));
         List<SubscriberQueue> statefulQueues = queues.statefulQueues();
         if (statefulQueues.isEmpty()) {
-            stepper.afterwards(() -> onCutTaken.accept(transfers.write(cut)));
+            stepper.afterwards(() -> onCutTaken.accept(transfers.serialize(cut)));
         } else {
             transfers.takeSnapshots(statefulQueues, cut, onCutTaken);
         }
@@ -138,7 +138,7 @@ final class EffectRunner implements BroadcastEffects {
 
     @Override
     public void onConfirmed(Guarantee guarantee, long number) {
-        for (Publication publication : publications.confirmed(guarantee, number)) {
+        for (Publication publication : publications.removeConfirmed(guarantee, number)) {
             stepper.afterwards(() -> complete(publication));
         }
     }

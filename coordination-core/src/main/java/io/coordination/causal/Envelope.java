@@ -38,7 +38,7 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
      * Returns the sender used in the ids of a process's durable messages, which are numbered separately from its other
      * messages.
      */
-    static ProcessId sender(ProcessId process) {
+    static ProcessId outboxSender(ProcessId process) {
         return new ProcessId(process.nodeId(), process.incarnation() | OUTBOX_BIT);
     }
 
@@ -93,10 +93,10 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
             super(body);
         }
 
-        Envelope read(MessageId outer) throws MalformedMessageException {
+        Envelope read(MessageId enclosingId) throws MalformedMessageException {
             long unused = fixed();
             int kind = octet();
-            MessageId id = outer;
+            MessageId id = enclosingId;
             String request = null;
             if (kind == DURABLE) {
                 ProcessId sender = new ProcessId(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));

@@ -54,7 +54,7 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
             log.nextRequestAt = Alarm.NEVER;
             return;
         }
-        List<ProcessId> sourceProcesses = sourceProcesses(log);
+        List<ProcessId> sourceProcesses = findSources(log);
         if (!sourceProcesses.isEmpty()) {
             effects.send(
                     sourceProcesses.get(log.requestAttempts % sourceProcesses.size()),
@@ -63,7 +63,7 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
         log.nextRequestAt = now + Math.min(MAX_DELAY, INITIAL_DELAY << Math.min(++log.requestAttempts, MAX_DOUBLINGS));
     }
 
-    private List<ProcessId> sourceProcesses(SenderLog log) {
+    private List<ProcessId> findSources(SenderLog log) {
         List<ProcessId> sourceProcesses = new ArrayList<>();
         for (RemoteProcess remote : processes.remotes.values()) {
             if (remote.mayHaveMessageAfter(log.sender, log.delivered())) {

@@ -144,9 +144,9 @@ record HandlerCall(
         }
 
         Duration lap() {
-            long before = last;
+            long previous = last;
             last = time.nanos();
-            return Duration.ofNanos(last - before);
+            return Duration.ofNanos(last - previous);
         }
 
         /** Returns the time from the start to the end of the last lap. */

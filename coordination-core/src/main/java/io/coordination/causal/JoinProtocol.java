@@ -86,7 +86,7 @@ final class JoinProtocol {
     void start(@Nullable Set<String> others, long now) {
         runningNodes = others;
         startedAt = now;
-        nextRequestAt(now);
+        scheduleRequest(now);
     }
 
     /** Called when other processes have discarded messages that this process lacks. */
@@ -121,12 +121,12 @@ final class JoinProtocol {
         }
         if (donor == null || ++requestCount > requestLimit || !processes.isLinked(donor)) {
             requestLimit = donor == null ? INITIAL_REQUEST_LIMIT : Math.min(MAX_REQUEST_LIMIT, 2 * requestLimit);
-            selectDonor(next(donor), now);
+            selectDonor(nextDonor(donor), now);
         }
         if (donor != null) {
             effects.send(donor, new CutRequest(attempt, nextPart, delivered));
         }
-        nextRequestAt(now + RETRY_INTERVAL);
+        scheduleRequest(now + RETRY_INTERVAL);
         return false;
     }
 
@@ -136,16 +136,16 @@ final class JoinProtocol {
         requestCount = 0;
         nextPart = 0;
         parts = new ByteArrayOutputStream();
-        nextRequestAt(now);
+        scheduleRequest(now);
     }
 
-    private void nextRequestAt(long nanos) {
+    private void scheduleRequest(long nanos) {
         nextRequestAt = nanos;
         effects.scheduleTick(nanos);
     }
 
     /** Returns the next process that could supply a cut, after the given process has failed to respond. */
-    private @Nullable ProcessId next(@Nullable ProcessId previous) {
+    private @Nullable ProcessId nextDonor(@Nullable ProcessId previous) {
         NavigableSet<ProcessId> candidates = processes.remotes.values().stream()
                 .filter(remote -> remote.linked && remote.phase != null && remote.phase != Phase.JOINING)
                 .map(remote -> remote.process)
@@ -161,8 +161,8 @@ final class JoinProtocol {
         }
         return processes.remotes.values().stream().noneMatch(remote -> {
             boolean isUnresponsive = remote.phase == null && now - startedAt >= DIGEST_TIMEOUT;
-            boolean isLater = remote.phase == Phase.JOINING && remote.process.compareTo(processes.self) > 0;
-            return remote.linked && !isUnresponsive && !isLater;
+            boolean hasHigherId = remote.phase == Phase.JOINING && remote.process.compareTo(processes.self) > 0;
+            return remote.linked && !isUnresponsive && !hasHigherId;
         });
     }
 
@@ -190,7 +190,7 @@ final class JoinProtocol {
         requestCount = 0;
         nextPart++;
         if (nextPart < part.parts()) {
-            nextRequestAt(now);
+            scheduleRequest(now);
             return false;
         }
         try {

@@ -51,7 +51,7 @@ final class KnownProcesses {
     private @Nullable ProcessId lastSender;
     private @Nullable SenderLog lastLog;
 
-    private boolean areAllBehind;
+    private boolean allRemotesBehind;
     private long linkChangeCount;
 
     KnownProcesses(ProcessId self) {
@@ -266,15 +266,15 @@ final class KnownProcesses {
 
     /** Records that there is a new message for all processes to handle. */
     void onNewMessage(long now) {
-        if (!areAllBehind) {
-            areAllBehind = true;
+        if (!allRemotesBehind) {
+            allRemotesBehind = true;
             remotes.values().forEach(remote -> remote.behindSince = Math.min(remote.behindSince, now));
         }
     }
 
     /** Called when a process has linked or sent a digest. */
     void onRemoteChanged() {
-        areAllBehind = false;
+        allRemotesBehind = false;
     }
 
     /** Called when a process has linked or joined, or has lost its link to another process. */

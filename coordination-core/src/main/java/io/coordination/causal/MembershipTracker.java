@@ -35,7 +35,7 @@ final class MembershipTracker {
     }
 
     /** Schedules an early check because the publish window is full, possibly due to a stalled process. */
-    void scheduleCapacityCheck(long now) {
+    void scheduleEarlyCheck(long now) {
         nextCheckAt = Math.min(nextCheckAt, now + FULL_WINDOW_CHECK_INTERVAL);
         effects.scheduleTick(nextCheckAt);
     }
@@ -97,7 +97,7 @@ final class MembershipTracker {
         nextCheckAt = Alarm.NEVER;
         if (wasPaused) {
             // This process was paused, so read pending input before treating other processes as unresponsive
-            scheduleCapacityCheck(now);
+            scheduleEarlyCheck(now);
             return false;
         }
         if (!isFull) {

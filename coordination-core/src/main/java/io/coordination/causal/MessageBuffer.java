@@ -52,10 +52,10 @@ final class MessageBuffer {
     }
 
     /** Returns the messages whose numbers match the predicate, in order. */
-    List<Published> findAll(LongPredicate numbers) {
+    List<Published> findAll(LongPredicate numberFilter) {
         List<Published> found = new ArrayList<>();
         for (Published message : slots) {
-            if (message != null && numbers.test(message.id().number())) {
+            if (message != null && numberFilter.test(message.id().number())) {
                 found.add(message);
             }
         }

@@ -46,16 +46,16 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private final SubscriberQueues queues;
     private boolean isStarted;
 
-    PeerSynchronizer(SynchronizerBuilder from) {
-        channel = from.channel;
-        observers = from.allObservers();
+    PeerSynchronizer(SynchronizerBuilder builder) {
+        channel = builder.channel;
+        observers = builder.allObservers();
         refusalFactory = new RefusalFactory(observers);
-        serializer = new PayloadSerializer(from.codec, refusalFactory);
-        shutdownTimeout = from.farewell;
-        stepper = new Stepper(from.timeSource, from.scheduler, this::afterStep);
-        HandlerCall handlerCall =
-                new HandlerCall(serializer, from.deadLetters, from.keptDeadLetters, observers, from.timeSource);
-        effects = new EffectRunner(from.self, from.settings, channel, from.workers(), handlerCall, stepper);
+        serializer = new PayloadSerializer(builder.codec, refusalFactory);
+        shutdownTimeout = builder.shutdownTimeout;
+        stepper = new Stepper(builder.timeSource, builder.scheduler, this::afterStep);
+        HandlerCall handlerCall = new HandlerCall(
+                serializer, builder.deadLetters, builder.keptDeadLetters, observers, builder.timeSource);
+        effects = new EffectRunner(builder.self, builder.settings, channel, builder.workers(), handlerCall, stepper);
         broadcast = effects.broadcast;
         publications = effects.publications;
         queues = effects.queues;
@@ -185,11 +185,11 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             publications.close().forEach(this::failDeferred);
             return publications.whenAllDelivered();
         });
-        boolean isAwaited = stepper.take(now -> publications.isAwaitingDelivery());
-        Duration timeout = isAwaited || shutdownTimeout.compareTo(SHORT_SHUTDOWN_TIMEOUT) < 0
+        boolean isAwaitingDelivery = stepper.take(now -> publications.isAwaitingDelivery());
+        Duration timeout = isAwaitingDelivery || shutdownTimeout.compareTo(SHORT_SHUTDOWN_TIMEOUT) < 0
                 ? shutdownTimeout
                 : SHORT_SHUTDOWN_TIMEOUT;
-        if (delivered != null && !await(delivered, timeout) && isAwaited) {
+        if (delivered != null && !await(delivered, timeout) && isAwaitingDelivery) {
             observers.tell(MessageObserver::leftEarly);
         }
         stepper.act(now -> {

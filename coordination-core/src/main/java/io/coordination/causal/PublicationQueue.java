@@ -46,30 +46,30 @@ final class PublicationQueue {
      * message is {@linkplain Publication#isDeferred deferred}.
      */
     Publication offer(String topic, Body payload, PublishOptions options, boolean isInHandler, long now) {
-        Publication next = new Publication(
+        Publication publication = new Publication(
                 topic, payload, options, now + options.waitAtMost().toNanos());
         int bytes = payload.length();
         boolean mayWait = !options.waitAtMost().isZero();
         if (isClosed) {
-            next.refuse(Reason.CLOSED);
+            publication.refuse(Reason.CLOSED);
         } else if (isInHandler
                 ? deferredCount == 0 && broadcast.canPublishInHandler(bytes)
                 : waiting.isEmpty() && broadcast.canPublish(bytes, now)) {
-            publish(next, now);
+            publish(publication, now);
         } else if ((isInHandler || !broadcast.isReadyToPublish() && mayWait)
                 && deferredCount < settings.window()
                 && deferredBytes + bytes <= settings.unhandledBytes()) {
-            next.isDeferred = true;
+            publication.isDeferred = true;
             deferredCount++;
             deferredBytes += bytes;
-            waiting.add(next);
+            waiting.add(publication);
         } else if (isInHandler || !mayWait) {
-            next.refuse(refusalReason());
+            publication.refuse(refusalReason());
         } else {
-            next.admitted = new CompletableFuture<>();
-            waiting.add(next);
+            publication.admitted = new CompletableFuture<>();
+            waiting.add(publication);
         }
-        return next;
+        return publication;
     }
 
     /**
@@ -83,19 +83,19 @@ final class PublicationQueue {
         List<Publication> published = new ArrayList<>();
         while (!waiting.isEmpty()
                 && broadcast.canPublish(waiting.element().payload.length(), now)) {
-            Publication next = waiting.remove();
-            publish(next, now);
-            if (next.isDeferred) {
+            Publication publication = waiting.remove();
+            publish(publication, now);
+            if (publication.isDeferred) {
                 deferredCount--;
-                deferredBytes -= next.payload.length();
-                published.add(next);
+                deferredBytes -= publication.payload.length();
+                published.add(publication);
             }
         }
-        for (Iterator<Publication> entry = waiting.iterator(); entry.hasNext(); ) {
-            Publication next = entry.next();
-            if (!next.isDeferred && next.deadline <= now) {
-                entry.remove();
-                next.refuse(refusalReason());
+        for (Iterator<Publication> iterator = waiting.iterator(); iterator.hasNext(); ) {
+            Publication publication = iterator.next();
+            if (!publication.isDeferred && publication.deadline <= now) {
+                iterator.remove();
+                publication.refuse(refusalReason());
             }
         }
         return published;
@@ -106,18 +106,18 @@ final class PublicationQueue {
         return waiting.remove(publication);
     }
 
-    private void publish(Publication next, long now) {
-        Guarantee guarantee = next.options.guarantee();
-        MessageId id = broadcast.publish(next.topic, next.payload, guarantee, now);
-        next.isConfirmed = broadcast.processes.isSatisfied(guarantee, id.number());
-        next.markPublished(id);
-        if (!next.options.confirmWithin().isZero()) {
+    private void publish(Publication publication, long now) {
+        Guarantee guarantee = publication.options.guarantee();
+        MessageId id = broadcast.publish(publication.topic, publication.payload, guarantee, now);
+        publication.isConfirmed = broadcast.processes.isSatisfied(guarantee, id.number());
+        publication.markPublished(id);
+        if (!publication.options.confirmWithin().isZero()) {
             lastAwaited = id.number();
         }
-        if (!next.isConfirmed) {
-            next.deadline = now + next.options.confirmWithin().toNanos();
-            earliestConfirmDeadline = Math.min(earliestConfirmDeadline, next.deadline);
-            unconfirmed(guarantee).add(next);
+        if (!publication.isConfirmed) {
+            publication.deadline = now + publication.options.confirmWithin().toNanos();
+            earliestConfirmDeadline = Math.min(earliestConfirmDeadline, publication.deadline);
+            unconfirmed(guarantee).add(publication);
         }
     }
 
@@ -129,7 +129,7 @@ final class PublicationQueue {
      * Removes and returns the publications that are confirmed now that the guarantee is satisfied up to the given
      * number.
      */
-    List<Publication> confirmed(Guarantee guarantee, long number) {
+    List<Publication> removeConfirmed(Guarantee guarantee, long number) {
         Deque<Publication> pending = unconfirmed(guarantee);
         if (pending.isEmpty() || pending.element().id().number() > number) {
             return List.of();

@@ -29,13 +29,13 @@ record StateTransfers(ProcessId self, PayloadSerializer serializer) {
             queue.addBarrier(() -> {
                 snapshot(queue.subscriber, snapshots);
                 if (remaining.decrementAndGet() == 0) {
-                    callback.accept(write(cut.withSnapshots(snapshots)));
+                    callback.accept(serialize(cut.withSnapshots(snapshots)));
                 }
             });
         }
     }
 
-    byte[] write(Cut cut) {
+    byte[] serialize(Cut cut) {
         try {
             return SyncWriter.write(self, cut);
         } catch (IllegalArgumentException tooLarge) {

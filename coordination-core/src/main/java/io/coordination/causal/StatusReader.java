@@ -18,12 +18,12 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
         KnownProcesses processes = broadcast.processes;
         Map<String, Long> clock = new TreeMap<>();
         List<HeldBack> heldBack = new ArrayList<>();
-        int early = 0;
+        int heldBackCount = 0;
         long keptBytes = 0;
         for (SenderLog log : processes.logs.values()) {
             clock.put(log.name, log.delivered());
             List<Published> earlyMessages = log.undelivered();
-            early += earlyMessages.size();
+            heldBackCount += earlyMessages.size();
             keptBytes += log.retainedBytes();
             addHeldBack(log, earlyMessages, heldBack, now);
         }
@@ -34,7 +34,7 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
                 members(processes),
                 queues.progress(),
                 heldBack,
-                early,
+                heldBackCount,
                 processes.bufferedBytes(),
                 (int) (processes.ownLog.known() - processes.handledByAll(processes.ownLog)),
                 keptBytes);
@@ -49,11 +49,11 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
         };
     }
 
-    private void addHeldBack(SenderLog log, List<Published> early, List<HeldBack> heldBack, long now) {
-        MessageId missing = early.isEmpty() ? null : broadcast.deliveries.missingMessage(log);
+    private void addHeldBack(SenderLog log, List<Published> earlyMessages, List<HeldBack> heldBack, long now) {
+        MessageId missing = earlyMessages.isEmpty() ? null : broadcast.deliveries.missingMessage(log);
         if (missing != null) {
             Duration since = Duration.ofNanos(log.stuckSince == Alarm.NEVER ? 0 : now - log.stuckSince);
-            early.stream()
+            earlyMessages.stream()
                     .limit(MessagesStatus.MOST_HELD_BACK - heldBack.size())
                     .forEach(message -> heldBack.add(new HeldBack(message.id(), missing, since)));
         }

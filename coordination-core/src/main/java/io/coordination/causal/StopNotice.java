@@ -38,9 +38,9 @@ sealed interface StopNotice {
 
         @Override
         public Body write() {
-            WireWriter to = new WireWriter();
-            to.octet(STOPPED);
-            return to.body();
+            WireWriter writer = new WireWriter();
+            writer.octet(STOPPED);
+            return writer.body();
         }
     }
 

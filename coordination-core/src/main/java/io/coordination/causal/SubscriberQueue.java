@@ -98,7 +98,7 @@ final class SubscriberQueue {
      */
     @Nullable
     Runnable next(long now) {
-        Delivery dueRetry = retryDelivery(now);
+        Delivery dueRetry = findDueRetry(now);
         if (dueRetry != null) {
             failed.remove(dueRetry);
             return startBatch(List.of(dueRetry), now);
@@ -134,7 +134,7 @@ final class SubscriberQueue {
         return deliveries;
     }
 
-    private @Nullable Delivery retryDelivery(long now) {
+    private @Nullable Delivery findDueRetry(long now) {
         for (Delivery delivery : failed) {
             if (delivery.retryAt <= now) {
                 return delivery;
@@ -182,12 +182,12 @@ final class SubscriberQueue {
         }
         int firstUntried = batch.completedCount;
         if (batch.hasFailed) {
-            Delivery dueRetry = batchDeliveries.get(firstUntried++);
-            dueRetry.onFailure(subscriber.options(), now);
-            failed.add(dueRetry);
+            Delivery failedDelivery = batchDeliveries.get(firstUntried++);
+            failedDelivery.onFailure(subscriber.options(), now);
+            failed.add(failedDelivery);
         }
-        for (int last = batchDeliveries.size() - 1; last >= firstUntried; last--) {
-            waiting.addFirst(batchDeliveries.get(last));
+        for (int i = batchDeliveries.size() - 1; i >= firstUntried; i--) {
+            waiting.addFirst(batchDeliveries.get(i));
         }
         return batch.takeUnreported();
     }
@@ -197,7 +197,7 @@ final class SubscriberQueue {
     }
 
     /** Unsubscribes the subscriber. Returns the messages that will not be delivered to it. */
-    List<Delivery> remove() {
+    List<Delivery> unsubscribe() {
         isRemoved = true;
         stop();
         List<Delivery> dropped = new ArrayList<>(failed);
@@ -215,7 +215,7 @@ final class SubscriberQueue {
         if (workerRetryAt <= now) {
             workerRetryAt = Alarm.NEVER;
         }
-        return canAddWorker() && (retryDelivery(now) != null || nextReadyEntry() != null);
+        return canAddWorker() && (findDueRetry(now) != null || nextReadyEntry() != null);
     }
 
     private boolean canAddWorker() {
@@ -260,7 +260,7 @@ final class SubscriberQueue {
         int waitingInBatches = 0;
         for (Batch batch : running) {
             attempt = Math.max(attempt, batch.deliveries.get(0).failures + 1);
-            waitingInBatches += batch.waiting();
+            waitingInBatches += batch.waitingCount();
         }
         for (Delivery delivery : failed) {
             attempt = Math.max(attempt, delivery.failures);
@@ -370,7 +370,7 @@ final class SubscriberQueue {
         }
 
         /** Returns the number of messages not yet passed to the handler. */
-        int waiting() {
+        int waitingCount() {
             return Math.max(0, deliveries.size() - completedCount - 1);
         }
     }

@@ -75,7 +75,7 @@ final class SubscriberQueues {
         if (byName.remove(queue.subscriber.name(), queue)) {
             byTopic.getOrDefault(queue.subscriber.topic(), new ArrayList<>()).remove(queue);
             updatePayloadFilters(queue.subscriber.topic());
-            onHandled.accept(queue.remove(), now);
+            onHandled.accept(queue.unsubscribe(), now);
         }
     }
 

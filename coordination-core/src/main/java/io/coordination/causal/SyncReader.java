@@ -49,7 +49,7 @@ final class SyncReader extends WireReader {
             case SyncWriter.PUBLISHED -> reader.readPublished();
             case SyncWriter.DIGEST -> reader.readDigest();
             case SyncWriter.RESEND_REQUEST -> reader.readResendRequest();
-            case SyncWriter.FORGOTTEN -> new Forgotten(reader.process(), reader.readMessageNumber());
+            case SyncWriter.FORGOTTEN -> new Forgotten(reader.readProcess(), reader.readMessageNumber());
             case SyncWriter.CUT_REQUEST -> reader.readCutRequest();
             default -> reader.readCutPart();
         };
@@ -59,9 +59,9 @@ final class SyncReader extends WireReader {
 
     static Cut readCut(ProcessId from, byte[] bytes) throws MalformedMessageException {
         SyncReader reader = new SyncReader(from, bytes);
-        Map<ProcessId, Long> begin = reader.processNumbers();
-        Map<ProcessId, Long> terminated = reader.processNumbers();
-        Map<ProcessId, Long> delivered = reader.processNumbers();
+        Map<ProcessId, Long> begin = reader.readProcessNumbers();
+        Map<ProcessId, Long> terminated = reader.readProcessNumbers();
+        Map<ProcessId, Long> delivered = reader.readProcessNumbers();
         int size = reader.count(Integer.MAX_VALUE, MIN_SNAPSHOT_BYTES);
         SortedMap<String, byte[]> snapshots = new TreeMap<>();
         for (int i = 0; i < size; i++) {
@@ -77,21 +77,21 @@ final class SyncReader extends WireReader {
     }
 
     private Published readPublished() throws MalformedMessageException {
-        MessageId messageId = messageId();
+        MessageId messageId = readMessageId();
         int size = count(SyncMessage.MAX_PROCESSES, MIN_NUMBER_BYTES);
         List<MessageId> dependencies = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
-            dependencies.add(messageId());
+            dependencies.add(readMessageId());
         }
-        String topic = topic();
+        String topic = readTopic();
         Guarantee guarantee = SyncWriter.GUARANTEES.get(choice(SyncWriter.GUARANTEES.size() - 1));
         return new Published(messageId, dependencies, topic, body(SyncMessage.MAX_PAYLOAD_BYTES), guarantee);
     }
 
-    private String topic() throws MalformedMessageException {
-        String last = CACHE.topic;
-        if (skipText(last)) {
-            return last;
+    private String readTopic() throws MalformedMessageException {
+        String lastTopic = CACHE.topic;
+        if (skipText(lastTopic)) {
+            return lastTopic;
         }
         String topic = text(Topics.MAX_LENGTH);
         try {
@@ -109,7 +109,7 @@ final class SyncReader extends WireReader {
         int size = count(SyncMessage.MAX_PROCESSES, MIN_PROGRESS_BYTES);
         List<Progress> progress = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
-            ProcessId process = process();
+            ProcessId process = readProcess();
             Presence presence = SyncWriter.PRESENCES.get(choice(SyncWriter.PRESENCES.size() - 1));
             long delivered = number(Long.MAX_VALUE);
             long known = near(delivered);
@@ -125,7 +125,7 @@ final class SyncReader extends WireReader {
     }
 
     private ResendRequest readResendRequest() throws MalformedMessageException {
-        ProcessId sender = process();
+        ProcessId sender = readProcess();
         int size = count(SyncMessage.MAX_RANGES, MIN_NUMBER_BYTES);
         if (size == 0) {
             throw malformed("it requests no messages");
@@ -144,7 +144,7 @@ final class SyncReader extends WireReader {
     }
 
     private CutRequest readCutRequest() throws MalformedMessageException {
-        return new CutRequest(signed(), (int) number(SyncMessage.MAX_PARTS), processNumbers());
+        return new CutRequest(signed(), (int) number(SyncMessage.MAX_PARTS), readProcessNumbers());
     }
 
     private CutPart readCutPart() throws MalformedMessageException {
@@ -157,11 +157,11 @@ final class SyncReader extends WireReader {
         return new CutPart(attempt, part, parts, Body.of(bytes(SyncMessage.MAX_PART_BYTES)));
     }
 
-    private Map<ProcessId, Long> processNumbers() throws MalformedMessageException {
+    private Map<ProcessId, Long> readProcessNumbers() throws MalformedMessageException {
         int size = count(Integer.MAX_VALUE, MIN_NUMBER_BYTES);
         SortedMap<ProcessId, Long> numbers = new TreeMap<>();
         for (int i = 0; i < size; i++) {
-            ProcessId process = process();
+            ProcessId process = readProcess();
             if (!numbers.isEmpty() && process.compareTo(numbers.lastKey()) <= 0) {
                 throw malformed("its processes are not in ascending order");
             }
@@ -170,8 +170,8 @@ final class SyncReader extends WireReader {
         return numbers;
     }
 
-    private MessageId messageId() throws MalformedMessageException {
-        return new MessageId(process(), readMessageNumber());
+    private MessageId readMessageId() throws MalformedMessageException {
+        return new MessageId(readProcess(), readMessageNumber());
     }
 
     private long readMessageNumber() throws MalformedMessageException {
@@ -182,7 +182,7 @@ final class SyncReader extends WireReader {
         return value;
     }
 
-    private ProcessId process() throws MalformedMessageException {
+    private ProcessId readProcess() throws MalformedMessageException {
         if (choice(SyncWriter.OTHER) == SyncWriter.SENDER) {
             return from;
         }

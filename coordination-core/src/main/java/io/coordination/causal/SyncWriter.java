@@ -52,10 +52,10 @@ final class SyncWriter extends WireWriter {
         SyncWriter writer = new SyncWriter(self, Body.LONGEST, TYPICAL_OVERHEAD_BYTES + payloadLength);
         if (message instanceof Published published) {
             writer.writePublished(published);
-        } else if (message instanceof Digest digestMessage) {
-            writer.digestMessage(digestMessage);
+        } else if (message instanceof Digest digest) {
+            writer.writeDigest(digest);
         } else if (message instanceof ResendRequest request) {
-            writer.writeRequest(request);
+            writer.writeResendRequest(request);
         } else if (message instanceof Forgotten forgotten) {
             writer.octet(FORGOTTEN);
             writer.writeMessageId(forgotten.sender(), forgotten.last());
@@ -63,7 +63,7 @@ final class SyncWriter extends WireWriter {
             writer.octet(CUT_REQUEST);
             writer.signed(request.attempt());
             writer.number(request.part(), SyncMessage.MAX_PARTS);
-            writer.numbers(request.delivered());
+            writer.writeProcessNumbers(request.delivered());
         } else if (message instanceof CutPart part) {
             writer.octet(CUT_PART);
             writer.signed(part.attempt());
@@ -76,9 +76,9 @@ final class SyncWriter extends WireWriter {
 
     static byte[] write(ProcessId self, Cut cut) {
         SyncWriter writer = new SyncWriter(self, SyncMessage.MAX_CUT_BYTES, TYPICAL_OVERHEAD_BYTES);
-        writer.numbers(cut.begin());
-        writer.numbers(cut.terminated());
-        writer.numbers(cut.delivered());
+        writer.writeProcessNumbers(cut.begin());
+        writer.writeProcessNumbers(cut.terminated());
+        writer.writeProcessNumbers(cut.delivered());
         writer.number(cut.snapshots().size(), Integer.MAX_VALUE);
         new TreeMap<>(cut.snapshots()).forEach((subscriber, bytes) -> {
             writer.text(subscriber, Topics.MAX_LENGTH);
@@ -99,7 +99,7 @@ final class SyncWriter extends WireWriter {
         bytes(message.payload());
     }
 
-    private void digestMessage(Digest message) {
+    private void writeDigest(Digest message) {
         octet(DIGEST);
         number(message.to(), Long.MAX_VALUE);
         number(message.number(), Long.MAX_VALUE);
@@ -116,7 +116,7 @@ final class SyncWriter extends WireWriter {
         }
     }
 
-    private void writeRequest(ResendRequest message) {
+    private void writeResendRequest(ResendRequest message) {
         octet(RESEND_REQUEST);
         writeProcess(message.sender());
         number(message.ranges().size(), SyncMessage.MAX_RANGES);
@@ -126,7 +126,7 @@ final class SyncWriter extends WireWriter {
         }
     }
 
-    private void numbers(Map<ProcessId, Long> numbers) {
+    private void writeProcessNumbers(Map<ProcessId, Long> numbers) {
         number(numbers.size(), Integer.MAX_VALUE);
         new TreeMap<>(numbers).forEach(this::writeMessageId);
     }

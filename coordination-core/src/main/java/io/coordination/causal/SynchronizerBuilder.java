@@ -41,7 +41,7 @@ public final class SynchronizerBuilder {
     @Nullable
     Scheduler scheduler;
 
-    Duration farewell = Duration.ofSeconds(5);
+    Duration shutdownTimeout = Duration.ofSeconds(5);
     Map<String, Publishing> topics = Map.of();
     UnaryOperator<String> topicKeyResolver = UnaryOperator.identity();
     Transactions transactions = Transactions.NONE;
@@ -117,7 +117,7 @@ public final class SynchronizerBuilder {
      * this time.
      */
     public SynchronizerBuilder farewell(Duration value) {
-        farewell = Objects.requireNonNull(value, "farewell");
+        shutdownTimeout = Objects.requireNonNull(value, "farewell");
         return this;
     }
 

@@ -28,7 +28,7 @@ final class TextClockCodec {
                 throw invalidEntryException(text, entry);
             }
             String member = unescape(entry.substring(0, colon));
-            long count = count(text, entry, colon);
+            long count = parseCount(text, entry, colon);
             boolean isInOrder = entries.isEmpty() || entries.lastKey().compareTo(member) < 0;
             if (!isInOrder || count < 1 || !entry.equals(write(member, count))) {
                 throw invalidEntryException(text, entry);
@@ -38,7 +38,7 @@ final class TextClockCodec {
         return entries;
     }
 
-    private static long count(String text, String entry, int colon) {
+    private static long parseCount(String text, String entry, int colon) {
         try {
             return Long.parseLong(entry, colon + 1, entry.length(), 10);
         } catch (NumberFormatException e) {

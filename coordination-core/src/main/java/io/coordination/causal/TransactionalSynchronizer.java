@@ -60,7 +60,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
             durableMessages = null;
             abandonedMessages = null;
         }
-        shutdownTimeout = builder.farewell;
+        shutdownTimeout = builder.shutdownTimeout;
     }
 
     @Override

@@ -79,9 +79,9 @@ public final class FrameCodec extends WireReader {
             writer.text(proof.proof(), MAX_TEXT_LENGTH);
         } else if (frame instanceof Frame.Accepted) {
             writer.octet(ACCEPTED);
-        } else if (frame instanceof Frame.Refused rejection) {
+        } else if (frame instanceof Frame.Refused refused) {
             writer.octet(REFUSED);
-            writer.text(rejection.reason(), MAX_TEXT_LENGTH);
+            writer.text(refused.reason(), MAX_TEXT_LENGTH);
         } else if (frame instanceof Frame.Message message) {
             writer.octet(MESSAGE);
             writer.signed(message.number());
@@ -100,9 +100,9 @@ public final class FrameCodec extends WireReader {
         }
     }
 
-    private static void write(Greeting linkGreeting, WireWriter writer) {
-        writer.number(linkGreeting.fields().size(), Greeting.MOST_FIELDS);
-        linkGreeting.fields().forEach((name, value) -> {
+    private static void write(Greeting greeting, WireWriter writer) {
+        writer.number(greeting.fields().size(), Greeting.MOST_FIELDS);
+        greeting.fields().forEach((name, value) -> {
             writer.text(name, MAX_TEXT_LENGTH);
             writer.text(value, MAX_TEXT_LENGTH);
         });
@@ -117,18 +117,18 @@ public final class FrameCodec extends WireReader {
                 if (frames.size() == MAXIMUM_FRAMES) {
                     throw reader.malformed("it has more than " + MAXIMUM_FRAMES + " frames");
                 }
-                frames.add(reader.frame());
+                frames.add(reader.readFrame());
             }
-        } catch (IllegalArgumentException rejection) {
-            throw reader.malformed(String.valueOf(rejection.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw reader.malformed(String.valueOf(invalid.getMessage()));
         }
         return frames;
     }
 
-    private Frame frame() throws MalformedMessageException {
+    private Frame readFrame() throws MalformedMessageException {
         return switch (choice(PONG)) {
-            case HELLO -> new Frame.Hello(linkGreeting());
-            case WELCOME -> new Frame.Welcome(linkGreeting(), text(MAX_TEXT_LENGTH));
+            case HELLO -> new Frame.Hello(readGreeting());
+            case WELCOME -> new Frame.Welcome(readGreeting(), text(MAX_TEXT_LENGTH));
             case PROOF -> new Frame.Proof(text(MAX_TEXT_LENGTH));
             case ACCEPTED -> new Frame.Accepted();
             case REFUSED -> new Frame.Refused(text(MAX_TEXT_LENGTH));
@@ -146,7 +146,7 @@ public final class FrameCodec extends WireReader {
         return lastDestination;
     }
 
-    private Greeting linkGreeting() throws MalformedMessageException {
+    private Greeting readGreeting() throws MalformedMessageException {
         Map<String, String> fields = new TreeMap<>();
         for (int remaining = count(Greeting.MOST_FIELDS, 2); remaining > 0; remaining--) {
             fields.put(text(MAX_TEXT_LENGTH), text(MAX_TEXT_LENGTH));

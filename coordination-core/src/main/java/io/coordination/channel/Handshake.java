@@ -277,9 +277,9 @@ final class Handshake {
      */
     private void verifyClock(Greeting remoteGreeting, @Nullable Moment requestedAt, Moment now)
             throws LinkRefusedException {
-        long clock = remoteGreeting.getRequired(Greeting.CLOCK, Long::valueOf);
-        long ahead = clock - now.micros();
-        long behind = requestedAt == null ? 0 : requestedAt.micros() - clock;
+        long remoteMicros = remoteGreeting.getRequired(Greeting.CLOCK, Long::valueOf);
+        long ahead = remoteMicros - now.micros();
+        long behind = requestedAt == null ? 0 : requestedAt.micros() - remoteMicros;
         long maxDifference = local.maxClockDifference().toNanos() / 1_000;
         if (Math.max(ahead, behind) > maxDifference) {
             throw new LinkRefusedException(

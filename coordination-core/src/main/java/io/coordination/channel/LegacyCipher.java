@@ -52,7 +52,7 @@ final class LegacyCipher implements LinkCipher {
         private final int mode;
         private final SecretKeySpec key;
         private final Cipher cipher;
-        private long count;
+        private long messageCounter;
 
         Direction(int mode, byte[] key) {
             this.mode = mode;
@@ -71,7 +71,8 @@ final class LegacyCipher implements LinkCipher {
             if (!(frame instanceof Frame.Message message)) {
                 return frame;
             }
-            byte[] nonce = ByteBuffer.allocate(NONCE_BYTES).putLong(count++).array();
+            byte[] nonce =
+                    ByteBuffer.allocate(NONCE_BYTES).putLong(messageCounter++).array();
             Body body = message.body();
             try {
                 cipher.init(mode, key, new GCMParameterSpec(Byte.SIZE * TAG_BYTES, nonce));

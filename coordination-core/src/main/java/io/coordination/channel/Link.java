@@ -34,7 +34,7 @@ final class Link {
         /** Called when messages can be sent. */
         void onUp();
 
-        void messages(List<Frame.Message> messages);
+        void onMessages(List<Frame.Message> messages);
 
         /**
          * Called when the link has ended.
@@ -60,7 +60,7 @@ final class Link {
     private final List<Frame.Message> messages = new ArrayList<>();
     private LinkState state = LinkState.OPENING;
     private long deadline;
-    private long nextPing;
+    private long nextPingAt;
 
     /** The time at which the cipher last accepted a frame. */
     long lastReceivedAt;
@@ -149,8 +149,8 @@ final class Link {
         } else if (state == LinkState.UP) {
             if (now.nanos() - lastReceivedAt >= LinkLimits.GONE_TIMEOUT.toNanos()) {
                 end(null, "nothing was received from it for " + LinkLimits.GONE_TIMEOUT.toSeconds() + " s.", false);
-            } else if (now.nanos() >= nextPing) {
-                nextPing = now.nanos() + LinkLimits.PING_INTERVAL.toNanos();
+            } else if (now.nanos() >= nextPingAt) {
+                nextPingAt = now.nanos() + LinkLimits.PING_INTERVAL.toNanos();
                 outgoing.ping = new Frame.Ping(now.nanos());
             }
         }
@@ -180,9 +180,9 @@ final class Link {
 
     void closeGracefully(String reason) {
         if (state != LinkState.CLOSED) {
-            List<Frame> last = outgoing.finalFrames();
+            List<Frame> finalFrames = outgoing.finalFrames();
             end(null, reason, true);
-            last.forEach(outgoing::enqueueControl);
+            finalFrames.forEach(outgoing::enqueueControl);
             outgoing.enqueueControl(new Frame.Refused(reason));
         }
     }
@@ -210,7 +210,7 @@ final class Link {
         if (state == LinkState.CLOSED) {
             return Long.MAX_VALUE;
         }
-        return state == LinkState.UP ? nextPing : deadline;
+        return state == LinkState.UP ? nextPingAt : deadline;
     }
 
     Statistics statistics() {
@@ -264,7 +264,7 @@ final class Link {
     private void onUp(Moment now) {
         cipher = handshake.cipherAfterAcceptance(dialedNodeId.isEmpty() ? Role.ACCEPTOR : Role.DIALER, cipher);
         state = LinkState.UP;
-        nextPing = now.nanos();
+        nextPingAt = now.nanos();
         listener.onUp();
     }
 
@@ -274,13 +274,14 @@ final class Link {
             throw new LinkRefusedException(Cause.MALFORMED, "it responded to a ping that was never sent.");
         }
         roundTrip = Duration.ofNanos(roundTripNanos);
-        long ahead = (pong.wallMicros() - now.micros()) * NANOS_PER_MICRO + roundTripNanos / 2;
-        clockDifference = Duration.ofNanos(ahead);
-        clockViolations = Math.abs(ahead) - roundTripNanos / 2 > maxClockDifference.toNanos() ? clockViolations + 1 : 0;
+        long aheadNanos = (pong.wallMicros() - now.micros()) * NANOS_PER_MICRO + roundTripNanos / 2;
+        clockDifference = Duration.ofNanos(aheadNanos);
+        clockViolations =
+                Math.abs(aheadNanos) - roundTripNanos / 2 > maxClockDifference.toNanos() ? clockViolations + 1 : 0;
         if (clockViolations >= MAX_CLOCK_VIOLATIONS) {
             throw new LinkRefusedException(
                     Cause.CLOCK,
-                    "its clock has drifted to " + ahead / 1_000_000 + " ms ahead, but only "
+                    "its clock has drifted to " + aheadNanos / 1_000_000 + " ms ahead, but only "
                             + maxClockDifference.toMillis()
                             + " ms are allowed in either direction. Synchronize the clocks of the machines (NTP).");
         }
@@ -302,7 +303,7 @@ final class Link {
 
     private void dispatchMessages() {
         if (!messages.isEmpty()) {
-            listener.messages(List.copyOf(messages));
+            listener.onMessages(List.copyOf(messages));
             messages.clear();
         }
     }

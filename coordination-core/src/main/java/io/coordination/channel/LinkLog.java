@@ -21,8 +21,8 @@ final class LinkLog {
 
     /** @param remote the node id or address of the remote end */
     void logRefusal(Cause cause, String remote, String reason, Moment now) {
-        Long last = lastWarned.get(cause);
-        if (last == null || now.nanos() - last >= WARN_INTERVAL_NANOS) {
+        Long lastWarnedAt = lastWarned.get(cause);
+        if (lastWarnedAt == null || now.nanos() - lastWarnedAt >= WARN_INTERVAL_NANOS) {
             lastWarned.put(cause, now.nanos());
             log.warn(
                     "Refused {}: {} (Further refusals with cause {} are counted, and logged at DEBUG"
@@ -37,17 +37,17 @@ final class LinkLog {
     }
 
     void logMemberChange(MemberChange change) {
-        Member now = change.now();
-        if (now.state() == MemberState.UP && now.detour() != null) {
-            log.info("{} is linked through the store, which is slower: {}", now.process(), now.detour());
-        } else if (now.state() == MemberState.UP) {
-            log.info("{} is linked", now.process());
-        } else if (change.before().state() == MemberState.UP || now.state() == MemberState.GONE) {
+        Member member = change.now();
+        if (member.state() == MemberState.UP && member.detour() != null) {
+            log.info("{} is linked through the store, which is slower: {}", member.process(), member.detour());
+        } else if (member.state() == MemberState.UP) {
+            log.info("{} is linked", member.process());
+        } else if (change.before().state() == MemberState.UP || member.state() == MemberState.GONE) {
             log.info(
                     "{} is {}: {}",
-                    now.node(),
-                    now.state(),
-                    now.problem() == null ? "it is not responding." : now.problem());
+                    member.node(),
+                    member.state(),
+                    member.problem() == null ? "it is not responding." : member.problem());
         }
     }
 

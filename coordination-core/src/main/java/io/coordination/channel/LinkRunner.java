@@ -40,13 +40,16 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     volatile @Nullable ProcessId process;
 
     LinkRunner(
-            String dialedNodeId, Function<LinkRunner, Link.Listener> listener, LinkIdentity identity, TimeSource time) {
+            String dialedNodeId,
+            Function<LinkRunner, Link.Listener> listenerFactory,
+            LinkIdentity identity,
+            TimeSource time) {
 
         this.time = time;
         Moment now = time.now();
         this.lastReceivedAt = now.nanos();
         this.link = new Link(dialedNodeId, identity, this, now);
-        this.listener = listener.apply(this);
+        this.listener = listenerFactory.apply(this);
     }
 
     @Override
@@ -144,13 +147,13 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     @Override
-    public void messages(List<Frame.Message> messages) {
-        effects.add(() -> listener.messages(messages));
+    public void onMessages(List<Frame.Message> messages) {
+        effects.add(() -> listener.onMessages(messages));
     }
 
     @Override
-    public void onEnded(@Nullable Cause cause, String reason, boolean isExplicit) {
-        effects.add(() -> listener.onEnded(cause, reason, isExplicit));
+    public void onEnded(@Nullable Cause cause, String reason, boolean announced) {
+        effects.add(() -> listener.onEnded(cause, reason, announced));
     }
 
     private void update(Consumer<Moment> step) {

@@ -128,11 +128,11 @@ final class Membership {
     }
 
     /** Does nothing if another link has replaced the given link. */
-    void onLinkEnded(LinkRunner link, String reason, boolean isExplicit, Moment now) {
+    void onLinkEnded(LinkRunner link, String reason, boolean announced, Moment now) {
         for (Peer peer : peers.values()) {
             if (peer.link == link) {
                 Member before = peer.toMember(null);
-                peer.onUnlinked(link, reason, isExplicit, now);
+                peer.onUnlinked(link, reason, announced, now);
                 links.remove(peer.node);
                 peer.updateState(now);
                 notifyIfChanged(peer, before);
@@ -169,11 +169,11 @@ final class Membership {
      * Limits concurrent dialing. Processes that start at the same time would otherwise begin more handshakes than they
      * can finish in time.
      */
-    private List<Route> limitConcurrentDials(List<Route> nextDue, Moment now) {
+    private List<Route> limitConcurrentDials(List<Route> dueRoutes, Moment now) {
         recentlyDialed.entrySet().removeIf(entry -> !entry.getKey().isDialing() || entry.getValue() <= now.nanos());
-        nextDue.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
+        dueRoutes.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
         List<Route> dialed = new ArrayList<>();
-        for (Route route : nextDue) {
+        for (Route route : dueRoutes) {
             Peer peer = Objects.requireNonNull(peers.get(route.node));
             if (!isDialingThrottled() || recentlyDialed.containsKey(peer)) {
                 recentlyDialed.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL_THRESHOLD.toNanos());
@@ -210,20 +210,20 @@ final class Membership {
         return links.get(node);
     }
 
-    List<Member> members(Map<LinkRunner, Link.Statistics> views) {
+    List<Member> members(Map<LinkRunner, Link.Statistics> statistics) {
         return peers.values().stream()
-                .map(peer -> peer.toMember(peer.link == null ? null : views.get(peer.link)))
+                .map(peer -> peer.toMember(peer.link == null ? null : statistics.get(peer.link)))
                 .toList();
     }
 
     private void notifyIfChanged(Peer peer, Member before) {
-        Member now = peer.toMember(null);
-        if (now.state() != before.state()
-                || !Objects.equals(now.process(), before.process())
-                || (now.detour() == null) != (before.detour() == null)) {
-            changeListener.accept(new MemberChange(before, now));
+        Member after = peer.toMember(null);
+        if (after.state() != before.state()
+                || !Objects.equals(after.process(), before.process())
+                || (after.detour() == null) != (before.detour() == null)) {
+            changeListener.accept(new MemberChange(before, after));
         }
-        if (!peer.isExpected && peer.link == null && now.state() == MemberState.GONE) {
+        if (!peer.isExpected && peer.link == null && after.state() == MemberState.GONE) {
             peers.remove(peer.node);
         }
     }

@@ -29,7 +29,7 @@ final class OutgoingFrames {
     Frame.@Nullable Pong pong;
 
     private long lastNumber;
-    private long toAcknowledge;
+    private long lastReceivedNumber;
     private int bytesToAcknowledge;
     private long acknowledged;
 
@@ -62,7 +62,7 @@ final class OutgoingFrames {
         controlBytes = 0;
         data.clear();
         dataBytes = 0;
-        toAcknowledge = acknowledged;
+        lastReceivedNumber = acknowledged;
         bytesToAcknowledge = 0;
     }
 
@@ -88,7 +88,7 @@ final class OutgoingFrames {
      * once it covers a quarter of the window, because the remote end may be waiting for it.
      */
     void acknowledge(Frame.Message received) {
-        toAcknowledge = received.number();
+        lastReceivedNumber = received.number();
         bytesToAcknowledge += size(received);
     }
 
@@ -121,8 +121,8 @@ final class OutgoingFrames {
             controlBytes -= size(control.element());
             batch.add(control.remove());
         }
-        if (toAcknowledge > acknowledged) {
-            acknowledged = toAcknowledge;
+        if (lastReceivedNumber > acknowledged) {
+            acknowledged = lastReceivedNumber;
             bytesToAcknowledge = 0;
             batch.add(new Frame.Acknowledged(acknowledged));
         }

@@ -153,21 +153,21 @@ final class Peer {
             return false;
         }
         boolean isNew = !reason.equals(route.problem);
-        boolean isReached = LinkRefusedException.isTemporary(reason);
-        route.problem = isReached ? null : reason;
+        boolean wasReached = LinkRefusedException.isTemporary(reason);
+        route.problem = wasReached ? null : reason;
         problem = reason;
         boolean haveAllFailed =
                 routes.stream().allMatch(candidate -> candidate.isThroughStore() || candidate.problem != null);
         for (Route storeRoute : routes) {
             if (storeRoute.isThroughStore() && storeRoute != route && !storeRoute.isDialing) {
-                if (isReached) {
+                if (wasReached) {
                     storeRoute.dialAt = Alarm.NEVER;
                 } else if (isNew && haveAllFailed) {
                     storeRoute.dialAt = now.nanos();
                 }
             }
         }
-        return isNew && !isReached;
+        return isNew && !wasReached;
     }
 
     void onLinked(LinkRunner newLink, ProcessId remoteProcess) {
@@ -182,13 +182,13 @@ final class Peer {
      *
      * @param announced whether either end announced that it was closing the link
      */
-    void onUnlinked(LinkRunner previous, String reason, boolean isExplicit, Moment now) {
+    void onUnlinked(LinkRunner previous, String reason, boolean announced, Moment now) {
         link = null;
         problem = reason;
         long timeoutAt = contact == null
                 ? now.nanos() + LinkLimits.GONE_TIMEOUT.toNanos()
                 : previous.lastReceivedAt + LinkLimits.DISCOVERED_GONE_TIMEOUT.toNanos();
-        goneAt = isExplicit ? now.nanos() : timeoutAt;
+        goneAt = announced ? now.nanos() : timeoutAt;
         for (Route route : routes) {
             route.failures = 0;
             route.problem = null;

@@ -308,7 +308,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         }
 
         @Override
-        public void messages(List<Frame.Message> messages) {
+        public void onMessages(List<Frame.Message> messages) {
             ProcessId source = Objects.requireNonNull(link.process);
             int next = 0;
             while (next < messages.size()) {
@@ -325,7 +325,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
         private void deliver(ProcessId source, Destination destination, List<Body> bodies) {
             Receiver receiver = receivers.get(destination);
             if (receiver instanceof BulkReceiver bulk) {
-                runGuarded(destination, () -> bulk.received(source, bodies, malformed -> malformed(source, malformed)));
+                runGuarded(
+                        destination, () -> bulk.received(source, bodies, exception -> onMalformed(source, exception)));
                 return;
             }
             for (Body body : bodies) {
@@ -342,16 +343,16 @@ public final class PeerChannel implements Channel, AutoCloseable {
                     runGuarded(destination, () -> {
                         try {
                             receiver.received(source, body);
-                        } catch (MalformedMessageException malformed) {
-                            malformed(source, malformed);
+                        } catch (MalformedMessageException exception) {
+                            onMalformed(source, exception);
                         }
                     });
                 }
             }
         }
 
-        private void malformed(ProcessId source, MalformedMessageException malformed) {
-            refused(Cause.MALFORMED, String.valueOf(malformed.getMessage()), source.toString());
+        private void onMalformed(ProcessId source, MalformedMessageException exception) {
+            refused(Cause.MALFORMED, String.valueOf(exception.getMessage()), source.toString());
         }
 
         private void runGuarded(Destination destination, Runnable call) {
@@ -363,7 +364,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         }
 
         @Override
-        public void onEnded(@Nullable Cause cause, String reason, boolean isExplicit) {
+        public void onEnded(@Nullable Cause cause, String reason, boolean announced) {
             boolean isShutdown = LinkRefusedException.isShutdown(reason);
             if (!discovers() && !link.remoteAddress.isEmpty() && !isShutdown) {
                 hasLostListedNode = true;
@@ -383,12 +384,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
                     String remoteName = failedRoute != null ? failedRoute.node : link.remoteAddress;
                     log.logRefusal(cause, process != null ? process.toString() : remoteName, reason, now);
                 }
-                membership.onLinkEnded(link, reason, isExplicit, now);
+                membership.onLinkEnded(link, reason, announced, now);
                 if (route != null) {
                     route.isDialing = false;
                 }
                 if (failedRoute != null && membership.onDialFailed(failedRoute, reason, now) && !closed) {
-                    log.logDialFailure(failedRoute.node, reason, isExplicit && !isShutdown);
+                    log.logDialFailure(failedRoute.node, reason, announced && !isShutdown);
                 }
                 return membership.nextDue();
             });

@@ -75,15 +75,15 @@ final class TlsCipher implements LinkCipher {
     }
 
     /** Adds the outer handshake frames, and returns the frames to send inside TLS. */
-    private List<Frame> addHandshakeFrames(List<Frame> first, List<Frame> outerFrames) {
+    private List<Frame> addHandshakeFrames(List<Frame> initialFrames, List<Frame> outerFrames) {
         hasSentHandshake = true;
         if (role == Role.ACCEPTOR) {
             outerFrames.add(new Frame.Welcome(Greeting.of(Map.of()), ""));
-            return first;
+            return initialFrames;
         }
-        outerFrames.add(first.get(0));
+        outerFrames.add(initialFrames.get(0));
         outerFrames.add(new Frame.Proof(""));
-        return first.subList(1, first.size());
+        return initialFrames.subList(1, initialFrames.size());
     }
 
     /** Encrypts one group, and returns the index after its last frame. */

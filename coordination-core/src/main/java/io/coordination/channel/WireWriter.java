@@ -109,10 +109,10 @@ public class WireWriter {
         append(value.array, value.offset, value.length());
     }
 
-    private void append(byte[] from, int offset, int size) {
+    private void append(byte[] source, int offset, int size) {
         varint(size);
         ensureCapacity(size);
-        System.arraycopy(from, offset, bytes, length, size);
+        System.arraycopy(source, offset, bytes, length, size);
         length += size;
     }
 

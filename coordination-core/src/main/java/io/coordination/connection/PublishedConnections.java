@@ -96,9 +96,9 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private final class Effects implements KnownConnections.Callbacks {
 
         @Override
-        public void received(ReceivedReport received) {
+        public void received(ReceivedReport receivedReport) {
             stepper.afterwards(() -> {
-                ConnectionStatus status = status(received, received.receivedAt());
+                ConnectionStatus status = status(receivedReport, receivedReport.receivedAt());
                 new Observers<Consumer<? super ConnectionStatus>>(watchers).tell(watcher -> watcher.accept(status));
             });
         }
@@ -123,7 +123,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         return new String(body.bytes(), StandardCharsets.UTF_8);
     }
 
-    private void received(ReceivedMessage<Body> message) {
+    private void onMessage(ReceivedMessage<Body> message) {
         Report report = Report.parse(text(message.payload()));
         if (report.owner().equals(message.id().sender())) {
             stepper.act(now -> knownConnections.receive(report, now));
@@ -158,7 +158,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
             return;
         }
         Object unused = synchronizer.subscribe(
-                Subscriber.of(TOPIC, Body.class, this::received).withTransfer(Body.class, new ReportTransfer()));
+                Subscriber.of(TOPIC, Body.class, this::onMessage).withTransfer(Body.class, new ReportTransfer()));
         if (channel != null) {
             AtomicStateManager<ConnectionState, Void> linksConnection = register(INSTANCES);
             Object unusedWatch = channel.watch(change -> workers.execute(() -> updateLinkState(linksConnection)));

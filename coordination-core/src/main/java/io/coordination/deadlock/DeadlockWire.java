@@ -26,11 +26,11 @@ import java.util.function.Consumer;
 final class DeadlockWire {
 
     /** The maximum number of bodies into which a request or response is split. Further entries are omitted. */
-    static final int MAXIMUM_BODIES = 4;
+    static final int MAX_BODIES = 4;
 
     private static final int REQUEST = 0;
     private static final int RESPONSE = 1;
-    private static final int MAXIMUM_HOLDERS = 64;
+    private static final int MAX_HOLDERS = 64;
     private static final int MAX_THREAD_NAME_LENGTH = 128;
     private static final int MAX_ENTRY_BYTES = 60 * 1024;
 
@@ -65,7 +65,7 @@ final class DeadlockWire {
                 continue;
             }
             if (bodies.isEmpty() || bodies.get(bodies.size() - 1).length() + sizeProbe.length() > Body.LONGEST) {
-                if (bodies.size() == MAXIMUM_BODIES) {
+                if (bodies.size() == MAX_BODIES) {
                     break;
                 }
                 WireWriter next = new WireWriter();
@@ -79,8 +79,8 @@ final class DeadlockWire {
 
     private static void writeHolds(WireWriter out, Map.Entry<Resource, List<Hold>> entry) {
         writeResource(out, entry.getKey());
-        List<Hold> holds = entry.getValue().stream().limit(MAXIMUM_HOLDERS).toList();
-        out.number(holds.size(), MAXIMUM_HOLDERS);
+        List<Hold> holds = entry.getValue().stream().limit(MAX_HOLDERS).toList();
+        out.number(holds.size(), MAX_HOLDERS);
         for (Hold hold : holds) {
             Wait wait = hold.holder();
             out.number(wait.number(), Long.MAX_VALUE);
@@ -107,7 +107,7 @@ final class DeadlockWire {
     static DeadlockMessage read(ProcessId from, Body body) throws MalformedMessageException {
         Reader in = new Reader(body);
         try {
-            return in.choice(RESPONSE) == REQUEST ? in.request() : in.response(from);
+            return in.choice(RESPONSE) == REQUEST ? in.readRequest() : in.readResponse(from);
         } catch (IllegalArgumentException invalid) {
             throw in.malformed(String.valueOf(invalid.getMessage()));
         }
@@ -119,23 +119,23 @@ final class DeadlockWire {
             super(body);
         }
 
-        HoldsRequest request() throws MalformedMessageException {
+        HoldsRequest readRequest() throws MalformedMessageException {
             long round = number(Long.MAX_VALUE);
             List<Resource> resources = new ArrayList<>();
             while (hasMore()) {
-                resources.add(resource());
+                resources.add(readResource());
             }
             return new HoldsRequest(round, resources);
         }
 
-        HoldsResponse response(ProcessId from) throws MalformedMessageException {
+        HoldsResponse readResponse(ProcessId from) throws MalformedMessageException {
             long round = number(Long.MAX_VALUE);
             long incarnation = number(Long.MAX_VALUE);
             Map<Resource, List<Hold>> holds = new LinkedHashMap<>();
             while (hasMore()) {
-                Resource resource = resource();
+                Resource resource = readResource();
                 List<Hold> resourceHolds = new ArrayList<>();
-                for (int remaining = count(MAXIMUM_HOLDERS, 1); remaining > 0; remaining--) {
+                for (int remaining = count(MAX_HOLDERS, 1); remaining > 0; remaining--) {
                     resourceHolds.add(new Hold(resource, readWait(from)));
                 }
                 holds.put(resource, resourceHolds);
@@ -149,12 +149,12 @@ final class DeadlockWire {
             Holder caller = new Holder(process, text(MAX_THREAD_NAME_LENGTH));
             List<Resource> wanted = new ArrayList<>();
             for (int remaining = count(LockOptions.MAXIMUM_PERMITS, 1); remaining > 0; remaining--) {
-                wanted.add(resource());
+                wanted.add(readResource());
             }
             return new Wait(caller, number, deadline, wanted);
         }
 
-        private Resource resource() throws MalformedMessageException {
+        private Resource readResource() throws MalformedMessageException {
             return new Resource(text(Resource.LONGEST), text(Resource.LONGEST));
         }
     }

@@ -20,7 +20,7 @@ record RegistrationDetails(String legacyKey, @Nullable String fingerprint, Strin
 
     private static final String VERSION = "1";
     private static final int MAX_LENGTH = 512;
-    private static final int MAXIMUM_ADDRESSES = 16;
+    private static final int MAX_ADDRESSES = 16;
     private static final int FIRST_ADDRESS_INDEX = 3;
     private static final Pattern MAILBOX_PATTERN = Pattern.compile("[0-9a-f]{32}");
     private static final Pattern FINGERPRINT_PATTERN = Pattern.compile("(.*)#tls=([\\w-]{43})");
@@ -32,12 +32,12 @@ record RegistrationDetails(String legacyKey, @Nullable String fingerprint, Strin
      */
     static RegistrationDetails parse(String text) {
         require(text.length() <= MAX_LENGTH, "It must have at most " + MAX_LENGTH + " characters.");
-        List<String> words = List.of(text.split(" "));
+        List<String> fields = List.of(text.split(" "));
         require(
-                words.size() >= FIRST_ADDRESS_INDEX && words.get(0).equals(VERSION),
+                fields.size() >= FIRST_ADDRESS_INDEX && fields.get(0).equals(VERSION),
                 "It must have version " + VERSION + ".");
-        require(MAILBOX_PATTERN.matcher(words.get(2)).matches(), "Its mailbox must be 32 hexadecimal digits.");
-        List<String> addresses = new ArrayList<>(words.subList(FIRST_ADDRESS_INDEX, words.size()));
+        require(MAILBOX_PATTERN.matcher(fields.get(2)).matches(), "Its mailbox must be 32 hexadecimal digits.");
+        List<String> addresses = new ArrayList<>(fields.subList(FIRST_ADDRESS_INDEX, fields.size()));
         String fingerprint = null;
         var fingerprintMatcher = FINGERPRINT_PATTERN.matcher(addresses.isEmpty() ? "" : addresses.get(0));
         if (fingerprintMatcher.matches()) {
@@ -47,9 +47,9 @@ record RegistrationDetails(String legacyKey, @Nullable String fingerprint, Strin
         List<URI> directAddresses = addresses.stream()
                 .map(URI::create)
                 .filter(address -> !Contact.STORE.equals(address.getScheme()))
-                .limit(MAXIMUM_ADDRESSES)
+                .limit(MAX_ADDRESSES)
                 .toList();
-        return new RegistrationDetails(words.get(1), fingerprint, words.get(2), directAddresses);
+        return new RegistrationDetails(fields.get(1), fingerprint, fields.get(2), directAddresses);
     }
 
     private static void require(boolean condition, String message) {
@@ -63,10 +63,10 @@ record RegistrationDetails(String legacyKey, @Nullable String fingerprint, Strin
     }
 
     String toText() {
-        List<String> words = new ArrayList<>(List.of(VERSION, legacyKey, mailbox));
+        List<String> fields = new ArrayList<>(List.of(VERSION, legacyKey, mailbox));
         (addresses.isEmpty() ? List.of(addressInStore()) : addresses)
-                .forEach(address -> words.add(address.toASCIIString()));
-        words.set(FIRST_ADDRESS_INDEX, words.get(FIRST_ADDRESS_INDEX) + "#tls=" + fingerprint);
-        return String.join(" ", words);
+                .forEach(address -> fields.add(address.toASCIIString()));
+        fields.set(FIRST_ADDRESS_INDEX, fields.get(FIRST_ADDRESS_INDEX) + "#tls=" + fingerprint);
+        return String.join(" ", fields);
     }
 }

@@ -58,13 +58,13 @@ final class StoreTransport implements Transport {
     static final int MAX_BUFFERED_BYTES = 4 << 20;
 
     /** The maximum number of pipes that other processes have opened and that no link has accepted yet. */
-    static final int MAXIMUM_UNACCEPTED = 32;
+    static final int MAX_UNACCEPTED_PIPES = 32;
 
     /**
      * While more packets than this are waiting for the store, no incoming pipe is opened, because its rejection would
      * have to wait too.
      */
-    static final int MAXIMUM_WAITING_PACKETS = 1_024;
+    static final int MAX_QUEUED_PACKETS = 1_024;
 
     /** The overhead counted for each packet in addition to its bytes. */
     private static final int PACKET_OVERHEAD = 128;
@@ -198,9 +198,9 @@ final class StoreTransport implements Transport {
     }
 
     private boolean isFull() {
-        return unacceptedCount >= MAXIMUM_UNACCEPTED
+        return unacceptedCount >= MAX_UNACCEPTED_PIPES
                 || pipes.size() >= MAX_PIPES
-                || outgoing.size() >= MAXIMUM_WAITING_PACKETS;
+                || outgoing.size() >= MAX_QUEUED_PACKETS;
     }
 
     private long startPendingWork(long now) {

@@ -44,14 +44,15 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredLetters 
     @Override
     public List<ListenerBacklog> backlogs() {
         List<ListenerBacklog> backlogs = new ArrayList<>();
-        Map<ListenerName, Long> letters =
+        Map<ListenerName, Long> deadLetterCounts =
                 topics.hasTables() ? store.deadLetters().counts() : Map.of();
         for (TopicProgress progress : progress()) {
             Cursor start = progress.cursor(Kind.START);
             Waiting unsequenced =
                     progress.hasUnsequenced() ? store.cursors().unsequenced(progress.topic()) : new Waiting(0, 0);
             for (Cursor cursor : progress.listeners().isEmpty() ? List.of(start) : progress.listeners()) {
-                long deadLetters = letters.getOrDefault(new ListenerName(cursor.topic(), cursor.listener()), 0L);
+                long deadLetters =
+                        deadLetterCounts.getOrDefault(new ListenerName(cursor.topic(), cursor.listener()), 0L);
                 backlogs.add(backlog(progress, cursor, unsequenced, deadLetters));
             }
         }
@@ -185,13 +186,13 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredLetters 
     @Override
     public List<DeadLetter> letters() {
         return deadLetters(null, MAX_DEAD_LETTERS).stream()
-                .map(candidate -> new DeadLetter(
-                        candidate.listener(),
-                        candidate.topic(),
-                        candidate.message(),
-                        candidate.payload(),
-                        candidate.attempts(),
-                        causeOf(candidate)))
+                .map(letter -> new DeadLetter(
+                        letter.listener(),
+                        letter.topic(),
+                        letter.message(),
+                        letter.payload(),
+                        letter.attempts(),
+                        causeOf(letter)))
                 .toList();
     }
 
@@ -209,9 +210,9 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredLetters 
         }
         String key = redeliver(chosen != null ? chosen : restoreDeadLetter(letter));
         if (key == null) {
-            throw alreadyGoneError(letter);
+            throw alreadyProcessedException(letter);
         }
-        return topics.confirmations.handled(letter.topic(), key, letter.id(), CONFIRM_TIMEOUT);
+        return topics.confirmations.whenHandled(letter.topic(), key, letter.id(), CONFIRM_TIMEOUT);
     }
 
     /**
@@ -219,12 +220,12 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredLetters 
      * rejected for a once-per-application listener, which may have handled the message in the meantime.
      */
     private StoredDeadLetter restoreDeadLetter(DeadLetter letter) {
-        boolean isOnce = findProgress(letter.topic(), letter.subscriber())
+        boolean isOncePerApplication = findProgress(letter.topic(), letter.subscriber())
                 .flatMap(progress -> progress.find(letter.subscriber(), ""))
                 .filter(cursor -> cursor.kind() == Kind.ONCE)
                 .isPresent();
-        if (isOnce) {
-            throw alreadyGoneError(letter);
+        if (isOncePerApplication) {
+            throw alreadyProcessedException(letter);
         }
         String identity = topics.context.self() + " " + topics.context.time().nanos() + " " + letter.id();
         StoredDeadLetter stored = new StoredDeadLetter(
@@ -242,7 +243,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredLetters 
         return stored;
     }
 
-    private static IllegalStateException alreadyGoneError(DeadLetter letter) {
+    private static IllegalStateException alreadyProcessedException(DeadLetter letter) {
         return new IllegalStateException("The dead letter " + letter.id() + " of \"" + LogText.of(letter.subscriber())
                 + "\" cannot be redelivered: it has already been redelivered or discarded.");
     }

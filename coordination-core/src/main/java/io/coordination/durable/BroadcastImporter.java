@@ -22,7 +22,7 @@ import java.util.UUID;
 final class BroadcastImporter implements MessageHandler<Envelope> {
 
     private static final String PREFIX = "coordination-log-";
-    private static final int MAX_LOGGING_SENDERS = 4_096;
+    private static final int MAX_LOG_WRITING_SENDERS = 4_096;
 
     private static final SubscriberOptions RETRY_UNTIL_STORED = SubscriberOptions.defaults()
             .withAttempts(Integer.MAX_VALUE)
@@ -31,7 +31,7 @@ final class BroadcastImporter implements MessageHandler<Envelope> {
     private final LocalTopics topics;
 
     /** The senders that are known to write their own messages to the log. Accessed only by the subscriber's thread. */
-    private final Set<ProcessId> loggingSenders = new HashSet<>();
+    private final Set<ProcessId> logWritingSenders = new HashSet<>();
 
     private BroadcastImporter(LocalTopics topics) {
         this.topics = topics;
@@ -53,18 +53,18 @@ final class BroadcastImporter implements MessageHandler<Envelope> {
         Envelope envelope = message.payload();
         MessageId id = envelope.id();
         ProcessId sender = Envelope.process(id.sender());
-        boolean isLogged =
-                Envelope.isDurable(id) && (sender.equals(topics.context.self()) || loggingSenders.contains(sender));
-        if (isLogged || envelope.request() != null || !topics.hasTables()) {
+        boolean isInLog =
+                Envelope.isDurable(id) && (sender.equals(topics.context.self()) || logWritingSenders.contains(sender));
+        if (isInLog || envelope.request() != null || !topics.hasTables()) {
             return;
         }
         if (topics.context.store().log().accept(message.topic(), sender, id, envelope.payload())) {
             topics.onCommit(message.topic());
         } else {
-            if (loggingSenders.size() == MAX_LOGGING_SENDERS) {
-                loggingSenders.clear();
+            if (logWritingSenders.size() == MAX_LOG_WRITING_SENDERS) {
+                logWritingSenders.clear();
             }
-            loggingSenders.add(sender);
+            logWritingSenders.add(sender);
         }
     }
 }

@@ -49,7 +49,7 @@ final class Confirmations {
      * Returns a future that completes when the message is handled, or fails with {@link NotConfirmedException} after
      * the timeout.
      */
-    CompletableFuture<MessageId> handled(String topic, String key, MessageId id, Duration timeout) {
+    CompletableFuture<MessageId> whenHandled(String topic, String key, MessageId id, Duration timeout) {
         Waiter waiter = new Waiter(topic, key, id, new CompletableFuture<>());
         Scheduled timeoutTask = context.scheduler()
                 .at(
@@ -84,11 +84,11 @@ final class Confirmations {
         // A message that is no longer in the log has been handled
         unknownKeys.forEach(key -> positions.put(key, found.getOrDefault(key, -1L)));
         positions.values().removeIf(position -> position == 0);
-        Map<String, Long> handled = context.store().cursors().queryProgress("", List.of()).stream()
+        Map<String, Long> handledPositions = context.store().cursors().queryProgress("", List.of()).stream()
                 .collect(Collectors.toMap(TopicProgress::topic, TopicProgress::positionHandledByAllInstances));
         List<Waiter> confirmed = snapshot.stream()
                 .filter(waiter -> positions.getOrDefault(waiter.key(), Long.MAX_VALUE)
-                        <= handled.getOrDefault(waiter.topic(), 0L))
+                        <= handledPositions.getOrDefault(waiter.topic(), 0L))
                 .toList();
         for (Waiter waiter : confirmed) {
             waiters.remove(waiter);

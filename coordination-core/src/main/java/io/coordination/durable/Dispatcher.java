@@ -96,10 +96,10 @@ final class Dispatcher {
     @Nullable
     Call nextCall(long now) {
         for (Iterator<ClaimedKey> iterator = waiting.iterator(); iterator.hasNext(); ) {
-            ClaimedKey held = iterator.next();
-            if (isStopped || now >= held.startDeadline) {
+            ClaimedKey claimedKey = iterator.next();
+            if (isStopped || now >= claimedKey.startDeadline) {
                 iterator.remove();
-                release(Release.of(held.key), now);
+                release(Release.of(claimedKey.key), now);
             }
         }
         ClaimedKey next = running.size() < options.concurrency() ? waiting.poll() : null;
@@ -111,18 +111,20 @@ final class Dispatcher {
     }
 
     void onCallEnded(Call call, Outcome outcome, long now) {
-        ClaimedKey held = Objects.requireNonNull(running.remove(call.key()));
+        ClaimedKey claimedKey = Objects.requireNonNull(running.remove(call.key()));
         long position = call.entry().position();
-        if (outcome == Outcome.DONE && !held.messages.isEmpty()) {
-            held.attempts = 0;
-            waiting.add(held);
+        if (outcome == Outcome.DONE && !claimedKey.messages.isEmpty()) {
+            claimedKey.attempts = 0;
+            waiting.add(claimedKey);
             return;
         }
         release(
                 switch (outcome) {
-                    case DONE, LOST -> Release.of(held.key);
-                    case FAILED -> new Release(held.key, position, call.attempt(), options.pauseAfter(call.attempt()));
-                    case UNAVAILABLE -> new Release(held.key, position, held.attempts, Duration.ofSeconds(1));
+                    case DONE, LOST -> Release.of(claimedKey.key);
+                    case FAILED ->
+                        new Release(claimedKey.key, position, call.attempt(), options.pauseAfter(call.attempt()));
+                    case UNAVAILABLE ->
+                        new Release(claimedKey.key, position, claimedKey.attempts, Duration.ofSeconds(1));
                 },
                 now);
         advanceWindow(now);
@@ -145,8 +147,8 @@ final class Dispatcher {
         if (nextPollAt() > now) {
             return null;
         }
-        Set<String> held = new HashSet<>(running.keySet());
-        waiting.forEach(claimed -> held.add(claimed.key));
+        Set<String> heldKeys = new HashSet<>(running.keySet());
+        waiting.forEach(claimed -> heldKeys.add(claimed.key));
         List<String> keysToRenew = running.values().stream()
                 .filter(claimed -> claimed.renewAt <= now)
                 .map(claimed -> claimed.key)
@@ -155,7 +157,7 @@ final class Dispatcher {
         pollInFlight = new Poll(
                 owner,
                 List.copyOf(releases),
-                held,
+                heldKeys,
                 keysToRenew,
                 keysToClaim,
                 keysToClaim == 0 ? 0 : Math.min(MAX_PAGE_SIZE, Math.max(pageSize, keysToClaim)));
@@ -170,8 +172,8 @@ final class Dispatcher {
         Poll poll = Objects.requireNonNull(pollInFlight);
         pollInFlight = null;
         running.values().stream()
-                .filter(held -> poll.keysToRenew().contains(held.key))
-                .forEach(held -> held.renewAt = polledAt + RENEW_AFTER_NANOS);
+                .filter(claimedKey -> poll.keysToRenew().contains(claimedKey.key))
+                .forEach(claimedKey -> claimedKey.renewAt = polledAt + RENEW_AFTER_NANOS);
         for (Claim claim : result.claims()) {
             if (claim.messages().isEmpty()) {
                 release(Release.of(claim.key()), now);
@@ -223,12 +225,15 @@ final class Dispatcher {
     long nextDueAt() {
         return Math.min(
                 nextPollAt(),
-                waiting.stream().mapToLong(held -> held.startDeadline).min().orElse(Alarm.NEVER));
+                waiting.stream()
+                        .mapToLong(claimedKey -> claimedKey.startDeadline)
+                        .min()
+                        .orElse(Alarm.NEVER));
     }
 
     int waiting() {
         return Stream.concat(waiting.stream(), running.values().stream())
-                .mapToInt(held -> held.messages.size())
+                .mapToInt(claimedKey -> claimedKey.messages.size())
                 .sum();
     }
 
@@ -238,7 +243,7 @@ final class Dispatcher {
 
     int highestAttempt() {
         return running.values().stream()
-                .mapToInt(held -> held.attempts + 1)
+                .mapToInt(claimedKey -> claimedKey.attempts + 1)
                 .max()
                 .orElse(0);
     }
@@ -249,8 +254,8 @@ final class Dispatcher {
         }
         boolean needsWork = keysToClaim() > 0 && waiting.size() <= prefetchCount() / 2;
         long earliest = Math.min(releaseDeadline, needsWork ? workAvailableAt : Alarm.NEVER);
-        for (ClaimedKey held : running.values()) {
-            earliest = Math.min(earliest, held.renewAt);
+        for (ClaimedKey claimedKey : running.values()) {
+            earliest = Math.min(earliest, claimedKey.renewAt);
         }
         return Math.max(earliest, earliestPollAt);
     }

@@ -43,7 +43,7 @@ final class InstanceListener<T> implements LogListener {
 
     private volatile long position;
     private volatile long head;
-    private volatile int failures;
+    private volatile int failedAttempts;
     private volatile boolean isHandling;
 
     // Accessed only by the task
@@ -130,8 +130,9 @@ final class InstanceListener<T> implements LogListener {
 
     /** Handles one page of the log, and returns whether more messages may remain. */
     private boolean handlePage(StartPoint currentStartPoint) {
-        List<LogEntry> page = context.store().log().read(invoker.name.topic(), position, failures > 0 ? 1 : PAGE_SIZE);
-        boolean hasMore = page.size() == PAGE_SIZE || (failures > 0 && !page.isEmpty());
+        List<LogEntry> page =
+                context.store().log().read(invoker.name.topic(), position, failedAttempts > 0 ? 1 : PAGE_SIZE);
+        boolean hasMore = page.size() == PAGE_SIZE || (failedAttempts > 0 && !page.isEmpty());
         for (LogEntry entry : page) {
             if (entry.position() > position + 1) {
                 skipTo(entry.position() - 1, currentStartPoint);
@@ -140,7 +141,7 @@ final class InstanceListener<T> implements LogListener {
                 return true;
             }
             position = entry.position();
-            failures = 0;
+            failedAttempts = 0;
             if (context.time().nanos() - savedAt >= SAVE_INTERVAL_NANOS) {
                 saveCursor(currentStartPoint);
             }
@@ -158,7 +159,7 @@ final class InstanceListener<T> implements LogListener {
                 invoker.name.topic());
         context.observers().tell(observer -> observer.skipped(skipped));
         position = last;
-        failures = 0;
+        failedAttempts = 0;
     }
 
     private boolean accepts(LogEntry entry) {
@@ -169,7 +170,7 @@ final class InstanceListener<T> implements LogListener {
 
     /** Returns whether the message was handled or stored as a dead letter. */
     private boolean handle(LogEntry entry, StartPoint currentStartPoint) {
-        int attempt = failures + 1;
+        int attempt = failedAttempts + 1;
         VectorClock nextClock = computeNextClock(entry.id());
         ReceivedMessage<T> message;
         try {
@@ -188,7 +189,7 @@ final class InstanceListener<T> implements LogListener {
             if (!invoker.reportFailure(entry, attempt, startNanos, failure)) {
                 return moveToDeadLetters(entry, attempt, failure);
             }
-            failures = attempt;
+            failedAttempts = attempt;
             return false;
         } finally {
             isHandling = false;
@@ -243,7 +244,7 @@ final class InstanceListener<T> implements LogListener {
 
     @Override
     public SubscriberProgress progress() {
-        int attempt = failures + (isHandling ? 1 : 0);
+        int attempt = failedAttempts + (isHandling ? 1 : 0);
         int running = attempt > 0 ? 1 : 0;
         int waiting = (int) Math.max(0, Math.min(Integer.MAX_VALUE, head - position - running));
         return new SubscriberProgress(invoker.name.name(), invoker.name.topic(), waiting, running, attempt);
@@ -258,7 +259,7 @@ final class InstanceListener<T> implements LogListener {
     public void resume() {
         // The next registration determines where to continue, as for a new instance
         startPoint = null;
-        failures = 0;
+        failedAttempts = 0;
         task.resume();
     }
 }

@@ -152,15 +152,15 @@ final class LocalTopics {
             return;
         }
         heartbeatTask.requestAfter(HEARTBEAT_INTERVAL);
-        Map<String, TopicProgress> progress = new HashMap<>();
+        Map<String, TopicProgress> progressByTopic = new HashMap<>();
         context.store()
                 .cursors()
                 .queryProgress(
                         context.self().nodeId(),
                         allListeners().map(listener -> listener.invoker().name).toList())
-                .forEach(candidate -> progress.put(candidate.topic(), candidate));
+                .forEach(topicProgress -> progressByTopic.put(topicProgress.topic(), topicProgress));
         long evictionTimeoutMicros = evictionTimeoutMicros();
-        topicsByName.values().forEach(topic -> topic.check(progress.get(topic.name), evictionTimeoutMicros));
+        topicsByName.values().forEach(topic -> topic.check(progressByTopic.get(topic.name), evictionTimeoutMicros));
         announce();
     }
 
@@ -204,9 +204,9 @@ final class LocalTopics {
         }
     }
 
-    private CompletableFuture<@Nullable Void> leaveAfter(CompletableFuture<?> listeners) {
+    private CompletableFuture<@Nullable Void> leaveAfter(CompletableFuture<?> listenersStopped) {
         topicsByName.values().forEach(DurableTopic::stop);
-        return CompletableFuture.allOf(listeners, heartbeatTask.stop())
+        return CompletableFuture.allOf(listenersStopped, heartbeatTask.stop())
                 .thenRunAsync(() -> topicsByName.values().forEach(this::leave), executor);
     }
 

@@ -70,7 +70,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     private CompletionStage<MessageId> withConfirmation(
             CompletionStage<MessageId> sent, String key, MessageId id, String topic, PublishOptions options) {
         return options.guarantee() == Guarantee.HANDLED
-                ? sent.thenCompose(unused -> topics.confirmations.handled(topic, key, id, options.confirmWithin()))
+                ? sent.thenCompose(unused -> topics.confirmations.whenHandled(topic, key, id, options.confirmWithin()))
                 : sent.thenApply(unused -> id);
     }
 
@@ -119,18 +119,18 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         }
         for (DurableTopic topic : topics.topicsByName.values()) {
             List<Subscriber<?>> topicSubscribers = subscribers.values().stream()
-                    .filter(entry -> entry.topic().equals(topic.name))
+                    .filter(subscriber -> subscriber.topic().equals(topic.name))
                     .toList();
             List<Type> types =
                     topicSubscribers.stream().map(Subscriber::type).distinct().toList();
-            topicSubscribers.forEach(subscriber -> topic.listeners.add(listener(subscriber, types)));
+            topicSubscribers.forEach(subscriber -> topic.listeners.add(createListener(subscriber, types)));
             Subscription unused = broadcast.subscribe(BroadcastImporter.subscriber(topic.name, topics));
         }
         topics.start();
         broadcast.start();
     }
 
-    private <T> LogListener listener(Subscriber<T> subscriber, List<Type> topicTypes) {
+    private <T> LogListener createListener(Subscriber<T> subscriber, List<Type> topicTypes) {
         ListenerInvoker<T> invoker =
                 new ListenerInvoker<>(subscriber, topicTypes, topics.context, backlogs::recordCause);
         if (subscriber.handler() instanceof OncePerApplication<T> handler) {
@@ -153,10 +153,12 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         MessagesStatus status = broadcast.status();
         Map<String, SubscriberProgress> progressByName = new TreeMap<>();
         status.subscribers().stream()
-                .filter(entry -> !BroadcastImporter.isImporter(entry))
-                .forEach(entry -> progressByName.put(entry.name(), entry));
+                .filter(progress -> !BroadcastImporter.isImporter(progress))
+                .forEach(progress -> progressByName.put(progress.name(), progress));
         if (!topics.lacksTables()) {
-            topics.allListeners().map(LogListener::progress).forEach(entry -> progressByName.put(entry.name(), entry));
+            topics.allListeners()
+                    .map(LogListener::progress)
+                    .forEach(progress -> progressByName.put(progress.name(), progress));
         }
         return new MessagesStatus(
                 status.process(),

@@ -74,7 +74,7 @@ final class SharedListener<T> implements LogListener {
         boolean hasNewMessages = progress.find(name, "")
                 .filter(cursor -> cursor.position() < progress.head())
                 .isPresent();
-        if (hasNewMessages || progress.pendingOf(name).dueAt() <= progress.now()) {
+        if (hasNewMessages || progress.pendingWorkOf(name).dueAt() <= progress.now()) {
             wake();
         }
     }

@@ -79,13 +79,13 @@ public record TopicProgress(
                 .toList();
     }
 
-    PendingWork pendingOf(String listener) {
+    PendingWork pendingWorkOf(String listener) {
         return pending.getOrDefault(listener, PendingWork.NONE);
     }
 
     /** Returns the position up to which every message has been handled for this listener by at least one instance. */
     long handledPosition(Cursor listener) {
-        return Math.min(listener.position(), pendingOf(listener.listener()).first() - 1);
+        return Math.min(listener.position(), pendingWorkOf(listener.listener()).first() - 1);
     }
 
     /** Returns the position up to which all running instances have handled every message. */

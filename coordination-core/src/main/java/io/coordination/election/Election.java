@@ -209,7 +209,7 @@ final class Election {
             failElection(ElectionOutcome.NOT_TAKEN, reason);
         } else {
             backoff.reserve(null, now);
-            backoff.notBefore(now);
+            backoff.deferUntil(now);
         }
     }
 
@@ -297,13 +297,13 @@ final class Election {
         if (phase == Phase.CANDIDATE || phase == Phase.VOTING || phase == Phase.DECIDED) {
             abandon("this instance is leaving");
         }
-        view.broadcastStatus(candidacyPriority(), now);
+        view.broadcastReport(candidacyPriority(), now);
     }
 
     void rejoin() {
         mayLead = settings.mayLead();
         backoff.endCooldown(now);
-        view.broadcastStatus(candidacyPriority(), now);
+        view.broadcastReport(candidacyPriority(), now);
     }
 
     // ---- other processes
@@ -314,7 +314,7 @@ final class Election {
 
     void onUnlinked(ProcessId process) {
         if (view.unlink(process, candidacyPriority(), now)) {
-            backoff.notBefore(now);
+            backoff.deferUntil(now);
         }
         if (backoff.isReservedFor(process)) {
             onLeaseNotAcquired(process + " won, but is no longer linked");
@@ -323,7 +323,7 @@ final class Election {
 
     void onMessage(ProcessId from, ElectionMessage message) {
         if (message instanceof Call call && call.number() >= number) {
-            onCall(from, call);
+            onCallForCandidates(from, call);
         } else if (message instanceof CallResponse response) {
             ballot.add(from, response);
             countResponses();
@@ -331,22 +331,22 @@ final class Election {
             onDecided(from, decided);
         } else if (message instanceof Declined declined && declined.number() == number && backoff.isReservedFor(from)) {
             onLeaseNotAcquired(from + " declined the lease");
-        } else if (message instanceof LeaderReport status) {
-            onStatus(from, status);
+        } else if (message instanceof LeaderReport report) {
+            onLeaderReport(from, report);
         } else if (message instanceof Resigned resigned && resigned.term() >= view.term()) {
             onResigned(from, resigned);
         }
     }
 
-    private void onCall(ProcessId sender, Call call) {
+    private void onCallForCandidates(ProcessId sender, Call call) {
         number = call.number();
         if (phase == Phase.CANDIDATE || phase == Phase.VOTING) {
             ballot.abandon();
             transitionTo(Phase.FOLLOWER, sender + " is holding election " + number);
         }
-        backoff.notBefore(now + 2 * windowNanos);
+        backoff.deferUntil(now + 2 * windowNanos);
         if (view.leader() != null) {
-            view.sendStatus(sender, candidacyPriority(), now);
+            view.sendReport(sender, candidacyPriority(), now);
         }
         effects.send(sender, effects.createResponse(number, candidacyPriority()));
     }
@@ -388,13 +388,13 @@ final class Election {
         }
     }
 
-    private void onStatus(ProcessId from, LeaderReport status) {
-        if (hasLease() && status.leader() != null && status.term() > view.term()) {
+    private void onLeaderReport(ProcessId from, LeaderReport report) {
+        if (hasLease() && report.leader() != null && report.term() > view.term()) {
             // A later lease exists, so this lease must have ended
             effects.abandonLease();
             onLeaseLost();
         }
-        if (!view.update(from, status, candidacyPriority(), now)) {
+        if (!view.update(from, report, candidacyPriority(), now)) {
             return;
         }
         if (phase != Phase.FOLLOWER) {

@@ -42,16 +42,16 @@ final class ElectionBackoff {
         return winner != null ? Math.max(end, reservationDeadline) : end;
     }
 
-    void start(boolean alone, long now) {
-        notBefore = alone ? now : now + STARTUP_DELAY_NANOS;
+    void start(boolean isAlone, long now) {
+        notBefore = isAlone ? now : now + STARTUP_DELAY_NANOS;
     }
 
-    void endAt(long at) {
-        notBefore = at + STAGGER_NANOS * view.countCandidatesBeforeSelf();
+    void endAt(long time) {
+        notBefore = time + STAGGER_NANOS * view.countCandidatesBeforeSelf();
     }
 
-    void notBefore(long at) {
-        notBefore = Math.max(notBefore, at + STAGGER_NANOS * view.countCandidatesBeforeSelf());
+    void deferUntil(long time) {
+        notBefore = Math.max(notBefore, time + STAGGER_NANOS * view.countCandidatesBeforeSelf());
     }
 
     /** Records a failed election. The delay doubles each time, up to the lease duration. */

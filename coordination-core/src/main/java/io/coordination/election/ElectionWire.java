@@ -34,30 +34,30 @@ final class ElectionWire {
         writer.text(envelope.group(), GroupSettings.MAX_NAME_LENGTH);
         ElectionMessage message = envelope.message();
         if (message instanceof Call call) {
-            writer.kind(0, call.number());
+            writer.writeHeader(0, call.number());
         } else if (message instanceof CallResponse response) {
-            writer.kind(1, response.number());
-            writer.priority(response.priority());
+            writer.writeHeader(1, response.number());
+            writer.writePriority(response.priority());
             writer.bytes(response.clock().toBytes());
             writer.signed(response.startedAt());
             writer.signed(response.load());
         } else if (message instanceof Decided decided) {
-            writer.kind(2, decided.number());
+            writer.writeHeader(2, decided.number());
             writer.number(decided.candidates().size(), ElectionResult.MOST_CANDIDATES);
-            decided.candidates().forEach(writer::candidate);
+            decided.candidates().forEach(writer::writeCandidate);
             writer.number(decided.endedTerm(), MAX_NUMBER);
         } else if (message instanceof Declined declined) {
-            writer.kind(3, declined.number());
+            writer.writeHeader(3, declined.number());
         } else if (message instanceof LeaderReport report) {
             writer.octet(4);
-            writer.priority(report.priority());
+            writer.writePriority(report.priority());
             writer.octet(report.canReachLeader() ? 1 : 0);
-            writer.process(report.leader());
+            writer.writeProcess(report.leader());
             writer.number(report.term(), MAX_NUMBER);
             writer.number(report.ageMillis(), MAX_NUMBER);
         } else if (message instanceof Resigned resigned) {
-            writer.kind(5, resigned.term());
-            writer.process(resigned.next());
+            writer.writeHeader(5, resigned.term());
+            writer.writeProcess(resigned.next());
         }
         return writer.body();
     }
@@ -66,7 +66,7 @@ final class ElectionWire {
         Reader reader = new Reader(from, body);
         try {
             Envelope envelope = new Envelope(
-                    GroupSettings.requireName(reader.text(GroupSettings.MAX_NAME_LENGTH)), reader.message());
+                    GroupSettings.requireName(reader.text(GroupSettings.MAX_NAME_LENGTH)), reader.readMessage());
             reader.end();
             return envelope;
         } catch (IllegalArgumentException invalid) {
@@ -77,19 +77,19 @@ final class ElectionWire {
 
     private static final class Writer extends WireWriter {
 
-        void kind(int kind, long number) {
+        void writeHeader(int kind, long number) {
             octet(kind);
             number(number, MAX_NUMBER);
         }
 
-        void priority(@Nullable Integer priority) {
+        void writePriority(@Nullable Integer priority) {
             octet(priority == null ? 0 : 1);
             if (priority != null) {
                 signed(priority);
             }
         }
 
-        void process(@Nullable ProcessId process) {
+        void writeProcess(@Nullable ProcessId process) {
             octet(process == null ? 0 : 1);
             if (process != null) {
                 text(process.nodeId(), ProcessId.LONGEST_NODE_ID);
@@ -97,8 +97,8 @@ final class ElectionWire {
             }
         }
 
-        void candidate(Candidate candidate) {
-            process(candidate.process());
+        void writeCandidate(Candidate candidate) {
+            writeProcess(candidate.process());
             signed(candidate.priority());
             number(candidate.knowledge(), MAX_NUMBER);
             signed(candidate.startedAt().toEpochMilli());
@@ -120,15 +120,16 @@ final class ElectionWire {
             return "An election message from " + from;
         }
 
-        ElectionMessage message() throws MalformedMessageException {
+        ElectionMessage readMessage() throws MalformedMessageException {
             return switch (choice(5)) {
                 case 0 -> new Call(readPositive());
-                case 1 -> new CallResponse(readPositive(), priority(), clock(), signed(), load());
-                case 2 -> new Decided(readPositive(), candidates(), number(MAX_NUMBER));
+                case 1 -> new CallResponse(readPositive(), readPriority(), readClock(), signed(), readLoad());
+                case 2 -> new Decided(readPositive(), readCandidates(), number(MAX_NUMBER));
                 case 3 -> new Declined(number(MAX_NUMBER));
                 case 4 ->
-                    new LeaderReport(priority(), choice(1) == 1, process(), number(MAX_NUMBER), number(MAX_NUMBER));
-                default -> new Resigned(readPositive(), process());
+                    new LeaderReport(
+                            readPriority(), choice(1) == 1, readProcess(), number(MAX_NUMBER), number(MAX_NUMBER));
+                default -> new Resigned(readPositive(), readProcess());
             };
         }
 
@@ -140,14 +141,14 @@ final class ElectionWire {
             return value;
         }
 
-        List<Candidate> candidates() throws MalformedMessageException {
+        List<Candidate> readCandidates() throws MalformedMessageException {
             int size = count(ElectionResult.MOST_CANDIDATES, MIN_CANDIDATE_BYTES);
             if (size == 0) {
                 throw malformed("an election result must have at least one candidate");
             }
             List<Candidate> candidates = new ArrayList<>(size);
             for (int i = 0; i < size; i++) {
-                ProcessId process = process();
+                ProcessId process = readProcess();
                 if (process == null) {
                     throw malformed("a candidate has no process id");
                 }
@@ -156,18 +157,18 @@ final class ElectionWire {
                         requireValidPriority(signed()),
                         number(MAX_NUMBER),
                         Instant.ofEpochMilli(signed()),
-                        load()));
+                        readLoad()));
             }
             return candidates;
         }
 
         @Nullable
-        ProcessId process() throws MalformedMessageException {
+        ProcessId readProcess() throws MalformedMessageException {
             return choice(1) == 0 ? null : new ProcessId(text(ProcessId.LONGEST_NODE_ID), number(MAX_NUMBER));
         }
 
         @Nullable
-        Integer priority() throws MalformedMessageException {
+        Integer readPriority() throws MalformedMessageException {
             return choice(1) == 0 ? null : requireValidPriority(signed());
         }
 
@@ -178,7 +179,7 @@ final class ElectionWire {
             return (int) priority;
         }
 
-        int load() throws MalformedMessageException {
+        int readLoad() throws MalformedMessageException {
             long load = signed();
             if (load < -1 || load > MAX_LOAD) {
                 throw malformed("the load of " + load + " percent is out of range");
@@ -186,7 +187,7 @@ final class ElectionWire {
             return (int) load;
         }
 
-        VectorClock clock() throws MalformedMessageException {
+        VectorClock readClock() throws MalformedMessageException {
             try {
                 return VectorClock.fromBytes(bytes(MAX_CLOCK_BYTES));
             } catch (IllegalArgumentException invalid) {

@@ -150,12 +150,12 @@ final class GroupMember implements ElectionEffects {
         return term == leaderTerm && leaderTerm.isHeld() && leaderTerm.runningWork.add(work);
     }
 
-    void notifyCurrentState(LeadershipListeners.Registration listener, long now) {
+    void notifyCurrentState(LeadershipListeners.Registration registration, long now) {
         Leader currentLeader = status(now).leader();
         LeaderTerm currentTerm = term;
-        stepper.afterwards(() -> listener.enqueue(target -> target.changed(group, currentLeader), () -> {}));
+        stepper.afterwards(() -> registration.enqueue(target -> target.changed(group, currentLeader), () -> {}));
         if (currentTerm != null && currentTerm.isHeld()) {
-            stepper.afterwards(() -> listener.enqueue(target -> target.elected(currentTerm), () -> {}));
+            stepper.afterwards(() -> registration.enqueue(target -> target.elected(currentTerm), () -> {}));
         }
     }
 

@@ -170,9 +170,9 @@ final class GroupView {
     void link(ProcessId process, @Nullable Integer localPriority, long now) {
         linked.put(process, new LinkedProcess(null, true, now));
         if (process.equals(leader())) {
-            broadcastStatus(localPriority, now);
+            broadcastReport(localPriority, now);
         } else {
-            sendStatus(process, localPriority, now);
+            sendReport(process, localPriority, now);
         }
     }
 
@@ -187,7 +187,7 @@ final class GroupView {
         }
         lostAt = now;
         reportLeader(now);
-        broadcastStatus(localPriority, now);
+        broadcastReport(localPriority, now);
         return true;
     }
 
@@ -212,7 +212,7 @@ final class GroupView {
             // Relay the report to processes that have no link to the leader
             linked.forEach((other, linkedProcess) -> {
                 if (!linkedProcess.canReachLeader && !other.equals(from)) {
-                    sendStatus(other, localPriority, now);
+                    sendReport(other, localPriority, now);
                 }
             });
         }
@@ -270,7 +270,7 @@ final class GroupView {
      *
      * @param localPriority the priority of this process, or null if it is not a candidate
      */
-    void sendStatus(ProcessId to, @Nullable Integer localPriority, long now) {
+    void sendReport(ProcessId to, @Nullable Integer localPriority, long now) {
         ProcessId currentLeader = leader();
         boolean canReachLeader =
                 currentLeader != null && (currentLeader.equals(self) || linked.containsKey(currentLeader));
@@ -278,13 +278,13 @@ final class GroupView {
         effects.send(to, new LeaderReport(localPriority, canReachLeader, currentLeader, term, age));
     }
 
-    void broadcastStatus(@Nullable Integer localPriority, long now) {
-        linked.keySet().forEach(process -> sendStatus(process, localPriority, now));
+    void broadcastReport(@Nullable Integer localPriority, long now) {
+        linked.keySet().forEach(process -> sendReport(process, localPriority, now));
     }
 
     void sendHeartbeatIfDue(@Nullable Integer localPriority, long now) {
         if (nextHeartbeatAt <= now) {
-            broadcastStatus(localPriority, now);
+            broadcastReport(localPriority, now);
             nextHeartbeatAt = now + (self.equals(leader) ? LEADER_HEARTBEAT_NANOS : FOLLOWER_HEARTBEAT_NANOS);
         }
     }

@@ -34,7 +34,7 @@ final class LeadershipListeners implements ElectionObserver {
 
     @Override
     public void leader(String group, @Nullable Leader leader) {
-        registrations.forEach(listener -> listener.enqueue(target -> target.changed(group, leader), () -> {}));
+        registrations.forEach(registration -> registration.enqueue(target -> target.changed(group, leader), () -> {}));
     }
 
     List<Registration> registrations() {

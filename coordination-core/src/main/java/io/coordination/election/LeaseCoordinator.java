@@ -71,8 +71,8 @@ final class LeaseCoordinator implements InstanceCoordinator {
 
     private long tickGroups(long now) {
         long nextDeadline = Alarm.NEVER;
-        for (GroupMember group : groups.values()) {
-            nextDeadline = isStarted ? Math.min(nextDeadline, group.tick(now)) : nextDeadline;
+        for (GroupMember member : groups.values()) {
+            nextDeadline = isStarted ? Math.min(nextDeadline, member.tick(now)) : nextDeadline;
         }
         return nextDeadline;
     }

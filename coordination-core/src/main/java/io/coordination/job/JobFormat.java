@@ -47,35 +47,35 @@ final class JobFormat {
     }
 
     /** Parses a stored state. A corrupt state is treated as empty, so that the job keeps running. */
-    static JobState state(String job, JobStore.@Nullable Row row) {
+    static JobState parseState(String job, JobStore.@Nullable Row row) {
         if (row == null) {
             return JobState.EMPTY;
         }
         try {
-            return state(row.state()
+            return parseState(row.state()
                     .lines()
                     .map(line -> line.split(" ", -1))
-                    .collect(Collectors.groupingBy(words -> words[0])));
+                    .collect(Collectors.groupingBy(fields -> fields[0])));
         } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException corrupt) {
             log.warn("The stored state of the job {} cannot be read and will be replaced: {}", job, corrupt.toString());
             return JobState.EMPTY;
         }
     }
 
-    private static JobState state(Map<String, List<String[]>> lines) {
+    private static JobState parseState(Map<String, List<String[]>> lines) {
         String[] job = findFirstLine(lines, "job").orElseThrow();
         Map<String, Instant> cursors = new HashMap<>();
-        lines.getOrDefault("cursor", List.of()).forEach(words -> cursors.put(words[1], time(words[2])));
+        lines.getOrDefault("cursor", List.of()).forEach(fields -> cursors.put(fields[1], parseTime(fields[2])));
         return new JobState(
                 cursors,
-                time(job[1]),
-                findFirstLine(lines, "running").map(JobFormat::claim).orElse(null),
-                findFirstLine(lines, "crashed").map(JobFormat::claim).orElse(null),
-                time(job[2]),
+                parseTime(job[1]),
+                findFirstLine(lines, "running").map(JobFormat::parseClaim).orElse(null),
+                findFirstLine(lines, "crashed").map(JobFormat::parseClaim).orElse(null),
+                parseTime(job[2]),
                 Integer.parseInt(job[3]),
                 Boolean.parseBoolean(job[4]),
-                time(job[5]),
-                time(job[6]));
+                parseTime(job[5]),
+                parseTime(job[6]));
     }
 
     private static Optional<String[]> findFirstLine(Map<String, List<String[]>> lines, String kind) {
@@ -87,8 +87,8 @@ final class JobFormat {
                 ? ""
                 : line(
                         kind,
-                        words(claim.tick()),
-                        word(claim.instance(), MAX_INSTANCE_LENGTH),
+                        formatTick(claim.tick()),
+                        toField(claim.instance(), MAX_INSTANCE_LENGTH),
                         claim.startedAt(),
                         claim.maximumHold().toMillis(),
                         claim.owner(),
@@ -96,25 +96,25 @@ final class JobFormat {
                         claim.schedule());
     }
 
-    private static Claim claim(String[] words) {
+    private static Claim parseClaim(String[] fields) {
         return new Claim(
-                words[7],
-                Long.parseLong(words[8]),
-                words[9],
-                tick(words),
-                words[4],
-                time(words[5]),
-                parseDuration(words[6]));
+                fields[7],
+                Long.parseLong(fields[8]),
+                fields[9],
+                parseTick(fields),
+                fields[4],
+                parseTime(fields[5]),
+                parseDuration(fields[6]));
     }
 
     static String format(JobRun run) {
         return line(
                 run.outcome(),
-                words(run.tick()),
-                word(run.instance(), MAX_INSTANCE_LENGTH),
+                formatTick(run.tick()),
+                toField(run.instance(), MAX_INSTANCE_LENGTH),
                 run.startedAt(),
                 run.duration().toMillis(),
-                word(Objects.requireNonNullElse(run.failure(), ""), MAX_FAILURE_LENGTH));
+                toField(Objects.requireNonNullElse(run.failure(), ""), MAX_FAILURE_LENGTH));
     }
 
     /**
@@ -124,36 +124,36 @@ final class JobFormat {
     static List<JobRun> parseHistory(String text) {
         return text.substring(0, text.lastIndexOf('\n') + 1)
                 .lines()
-                .flatMap(line -> run(line.split(" ", -1)).stream())
+                .flatMap(line -> parseRun(line.split(" ", -1)).stream())
                 .limit(MAX_HISTORY_RUNS)
                 .toList();
     }
 
-    private static Optional<JobRun> run(String[] words) {
+    private static Optional<JobRun> parseRun(String[] fields) {
         try {
             return Optional.of(new JobRun(
-                    tick(words),
-                    words[4],
-                    time(words[5]),
-                    parseDuration(words[6]),
-                    JobRun.Outcome.valueOf(words[0]),
-                    words[7].isEmpty() ? null : words[7]));
+                    parseTick(fields),
+                    fields[4],
+                    parseTime(fields[5]),
+                    parseDuration(fields[6]),
+                    JobRun.Outcome.valueOf(fields[0]),
+                    fields[7].isEmpty() ? null : fields[7]));
         } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
             return Optional.empty();
         }
     }
 
-    private static String words(JobTick tick) {
+    private static String formatTick(JobTick tick) {
         return tick.time().toEpochMilli() + " " + tick.cause() + " " + tick.attempt();
     }
 
-    private static JobTick tick(String[] words) {
-        return new JobTick(time(words[1]), JobTick.Cause.valueOf(words[2]), Integer.parseInt(words[3]));
+    private static JobTick parseTick(String[] fields) {
+        return new JobTick(parseTime(fields[1]), JobTick.Cause.valueOf(fields[2]), Integer.parseInt(fields[3]));
     }
 
-    private static String line(Object... words) {
-        return Stream.of(words)
-                .map(word -> String.valueOf(word instanceof Instant time ? time.toEpochMilli() : word))
+    private static String line(Object... fields) {
+        return Stream.of(fields)
+                .map(field -> String.valueOf(field instanceof Instant time ? time.toEpochMilli() : field))
                 .collect(Collectors.joining(" ", "", "\n"));
     }
 
@@ -161,11 +161,11 @@ final class JobFormat {
      * Converts informational text to a single field of limited length. Keeps the end, which distinguishes instance and
      * class names.
      */
-    private static String word(String text, int maxLength) {
+    private static String toField(String text, int maxLength) {
         return text.substring(Math.max(0, text.length() - maxLength)).replaceAll("[^!-~]", "?");
     }
 
-    private static Instant time(String millis) {
+    private static Instant parseTime(String millis) {
         return Instant.ofEpochMilli(Long.parseLong(millis));
     }
 

@@ -169,7 +169,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         return worker.withLock(now -> names.stream()
                 .flatMap(job -> find(job).stream())
                 .map(stateMachine ->
-                        stateMachine.status(JobFormat.state(stateMachine.name, rows.get(stateMachine.name)), now))
+                        stateMachine.status(JobFormat.parseState(stateMachine.name, rows.get(stateMachine.name)), now))
                 .toList());
     }
 

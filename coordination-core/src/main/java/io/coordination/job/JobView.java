@@ -20,9 +20,9 @@ final class JobView {
     private boolean isReachable;
     private long unchangedNanos;
 
-    JobView(String job, Duration leaseNanos) {
+    JobView(String job, Duration lease) {
         this.job = job;
-        this.leaseNanos = leaseNanos.toNanos();
+        this.leaseNanos = lease.toNanos();
     }
 
     JobState state() {
@@ -41,7 +41,7 @@ final class JobView {
         readAt = now.nanos();
         isReachable = true;
         version = storedVersion;
-        state = JobFormat.state(job, row);
+        state = JobFormat.parseState(job, row);
     }
 
     void onStoreUnreachable() {

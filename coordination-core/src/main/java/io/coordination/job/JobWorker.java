@@ -54,7 +54,7 @@ final class JobWorker {
     private final TimeSource time;
     private final SerialTask task;
     private final Outage outage = new Outage("Job scheduling", "store", log);
-    private final Map<JobStateMachine, CompletableFuture<@Nullable Void>> unwrittenEnds = new LinkedHashMap<>();
+    private final Map<JobStateMachine, CompletableFuture<@Nullable Void>> pendingOutcomeWrites = new LinkedHashMap<>();
     private final AtomicReference<@Nullable JobStore> store = new AtomicReference<>();
     private long nextRefreshAt;
     private boolean isClosed;
@@ -66,9 +66,9 @@ final class JobWorker {
         this.task = new SerialTask("Job scheduling", this::runRound, executor, time, scheduler);
     }
 
-    void open(Supplier<JobStore> stores) {
+    void open(Supplier<JobStore> storeSupplier) {
         if (store.get() == null) {
-            store.compareAndSet(null, stores.get());
+            store.compareAndSet(null, storeSupplier.get());
         }
     }
 
@@ -117,7 +117,7 @@ final class JobWorker {
      */
     CompletableFuture<@Nullable Void> whenEndStored(JobStateMachine job) {
         return job.hasUnwrittenEnd()
-                ? unwrittenEnds.computeIfAbsent(job, key -> new CompletableFuture<>())
+                ? pendingOutcomeWrites.computeIfAbsent(job, key -> new CompletableFuture<>())
                 : CompletableFuture.completedFuture(null);
     }
 
@@ -133,12 +133,12 @@ final class JobWorker {
                 write(changes, callbacks);
             }
         } finally {
-            long pause = withLock(now -> finishRound(callbacks, now));
+            long delayNanos = withLock(now -> finishRound(callbacks, now));
             runAll(callbacks);
-            if (pause <= 0) {
+            if (delayNanos <= 0) {
                 task.request();
-            } else if (pause < Alarm.NEVER) {
-                task.requestAfter(Duration.ofNanos(pause));
+            } else if (delayNanos < Alarm.NEVER) {
+                task.requestAfter(Duration.ofNanos(delayNanos));
             }
         }
     }
@@ -216,9 +216,9 @@ final class JobWorker {
         }
         synchronized (this) {
             ClockReading now = clock.at(time.nanos());
-            changes.forEach((dueJob, update) -> {
+            changes.forEach((dueJob, change) -> {
                 if (dueJob.isCurrent()) {
-                    dueJob.job.onWriteResult(update, written.contains(update.job()), now);
+                    dueJob.job.onWriteResult(change, written.contains(change.job()), now);
                 }
             });
         }
@@ -247,7 +247,7 @@ final class JobWorker {
      * returns the time until the next round.
      */
     private long finishRound(List<Runnable> callbacks, ClockReading now) {
-        unwrittenEnds
+        pendingOutcomeWrites
                 .entrySet()
                 .removeIf(
                         end -> (!end.getKey().hasUnwrittenEnd() || end.getKey().isStoreUnavailable())

@@ -127,7 +127,7 @@ final class Attempt {
         step(stepId).hasEnded = true;
     }
 
-    void usesAttemptId(String stepId) {
+    void markUsesAttemptId(String stepId) {
         step(stepId).usesAttemptId = true;
     }
 

@@ -47,8 +47,8 @@ final class AttemptCloser {
         this.owner = owner;
         this.lateSteps = new LateStepRecorder(context, owner);
         this.recoveryTrigger = recoveryTrigger;
-        this.writeTask = context.task("Cleaning up durable operations", this::closeSuccessfulAttempts);
-        this.retryTask = context.task("Closing a durable operation", this::retry);
+        this.writeTask = context.createTask("Cleaning up durable operations", this::closeSuccessfulAttempts);
+        this.retryTask = context.createTask("Closing a durable operation", this::retry);
     }
 
     /**
@@ -106,9 +106,9 @@ final class AttemptCloser {
             owner.release(attempt.rootId(), release.aborts(), attempt.problem());
         }
         owner.deactivate(attempt.id);
-        if (closeAction instanceof Attempt.CloseAction.Repeat repeatRollbacks
-                && !repeatRollbacks.steps().isEmpty()) {
-            runOrRetry(attempt, () -> repeatRollbacks(attempt, repeatRollbacks.steps()));
+        if (closeAction instanceof Attempt.CloseAction.Repeat repeat
+                && !repeat.steps().isEmpty()) {
+            runOrRetry(attempt, () -> repeatRollbacks(attempt, repeat.steps()));
         } else {
             recoveryTrigger.run();
         }

@@ -26,7 +26,7 @@ final class DurableCall implements JournaledInterceptor {
     private final CallArguments arguments;
     private final DurableDefinition definition;
     private final JournalComponents components;
-    private final OutermostInterceptor outermost;
+    private final OutermostInterceptor outermostInterceptor;
     private final boolean isRoot;
     private @Nullable Intent intent;
 
@@ -47,7 +47,7 @@ final class DurableCall implements JournaledInterceptor {
         this.definition = arguments.definition();
         this.components = components;
         this.isRoot = call.outer() == null;
-        this.outermost = isRoot
+        this.outermostInterceptor = isRoot
                 ? new OutermostInterceptor(call, this::toJson, components)
                 : resolveOutermostInterceptor(call.outermost(), components);
     }
@@ -62,12 +62,12 @@ final class DurableCall implements JournaledInterceptor {
                 components.owner().deactivate(created.attempt().id);
             }
         }
-        return existing instanceof DurableCall durable ? durable.outermost : (OutermostInterceptor) existing;
+        return existing instanceof DurableCall durable ? durable.outermostInterceptor : (OutermostInterceptor) existing;
     }
 
     @Override
     public RunningAttempt attempt() {
-        return outermost.attempt();
+        return outermostInterceptor.attempt();
     }
 
     private Intent intent() {
@@ -81,12 +81,12 @@ final class DurableCall implements JournaledInterceptor {
     @Override
     public @Nullable Result beforeBody() throws InterruptedException {
         if (hasBegun()) {
-            return outermost.beforeBody();
+            return outermostInterceptor.beforeBody();
         }
         Result storedResult;
         try {
             if (!isRoot) {
-                outermost.ensureRootStep();
+                outermostInterceptor.ensureRootStep();
             }
             intent = newIntent();
             storedResult = new DuplicateHandler(call, definition, attempt(), components).begin(intent);
@@ -136,7 +136,7 @@ final class DurableCall implements JournaledInterceptor {
     @Override
     public void recordSuccessIn(Journal.Transaction transaction, @Nullable Object result) {
         if (isRoot) {
-            outermost.recordSuccessIn(transaction, result);
+            outermostInterceptor.recordSuccessIn(transaction, result);
         } else if (ownTransaction == null) {
             ownTransaction = transaction;
             transaction.beforeCommit(attempt()::ensureNotAborted);
@@ -149,7 +149,7 @@ final class DurableCall implements JournaledInterceptor {
     @Override
     public Result afterBody(Result result) {
         if (isRoot) {
-            return outermost.afterBody(result);
+            return outermostInterceptor.afterBody(result);
         }
         Journal.Transaction stepTransaction = ownTransaction;
         ownTransaction = null;
@@ -285,13 +285,13 @@ final class DurableCall implements JournaledInterceptor {
     @Override
     public void onEnded() {
         if (isRoot) {
-            outermost.onEnded();
+            outermostInterceptor.onEnded();
         }
     }
 
     @Override
     public String attemptId() {
-        attempt().updateState(state -> state.usesAttemptId(intent().id()));
+        attempt().updateState(state -> state.markUsesAttemptId(intent().id()));
         return intent().attemptId();
     }
 }

@@ -25,7 +25,7 @@ record DurableDefinition(
     }
 
     String fingerprint(List<? extends @Nullable Object> arguments) {
-        return convert("arguments", () -> codec.fingerprint(arguments));
+        return runCodec("arguments", () -> codec.fingerprint(arguments));
     }
 
     List<@Nullable Object> readArguments(String text) {
@@ -49,7 +49,7 @@ record DurableDefinition(
         return "The " + part + " of the durable operation \"" + name + "\" ";
     }
 
-    private String convert(String part, Supplier<String> writer) {
+    private String runCodec(String part, Supplier<String> writer) {
         try {
             return writer.get();
         } catch (RuntimeException ex) {
@@ -62,7 +62,7 @@ record DurableDefinition(
     }
 
     private String write(String part, Supplier<String> writer) {
-        String text = convert(part, writer);
+        String text = runCodec(part, writer);
         if (text.length() > maximumSize) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.NOT_STORABLE,

@@ -33,7 +33,7 @@ public record JournalContext(
         TimeSource time,
         Scheduler scheduler) {
 
-    SerialTask task(String name, Runnable task) {
+    SerialTask createTask(String name, Runnable task) {
         return new SerialTask(name, task, workers, time, scheduler);
     }
 

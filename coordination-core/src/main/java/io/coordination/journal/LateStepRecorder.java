@@ -53,21 +53,21 @@ record LateStepRecorder(JournalContext context, Owner owner) {
     private @Nullable List<End> copySteps(List<Attempt.LateStep> steps, String attemptId, boolean needsIds) {
         Journal journal = context.journal().get();
         List<End> aborts = new ArrayList<>();
-        boolean isCalledAgain = false;
+        boolean hasLaterCall = false;
         for (int position = 0; position < steps.size(); position++) {
             Attempt.LateStep step = steps.get(position);
             String id = Intent.stepIdOf(attemptId, position);
             boolean isWritten = false;
-            if (needsIds && step.intent().hasId() && !isCalledAgain) {
+            if (needsIds && step.intent().hasId() && !hasLaterCall) {
                 String owningStepId = journal.begin(step.intent().copy(id, true, step.needsRollback()), owner.id);
                 isWritten = owningStepId.equals(id);
                 if (!isWritten && !isLaterCall(owningStepId, step.intent())) {
                     return null;
                 }
-                isCalledAgain = !isWritten;
+                hasLaterCall = !isWritten;
             }
             if (!isWritten) {
-                boolean isSkipped = step.needsRollback() && isCalledAgain && !step.usesAttemptId();
+                boolean isSkipped = step.needsRollback() && hasLaterCall && !step.usesAttemptId();
                 journal.begin(step.intent().copy(id, false, step.needsRollback() && !isSkipped), owner.id);
                 if (isSkipped) {
                     warnAboutLateEffect(step.intent());

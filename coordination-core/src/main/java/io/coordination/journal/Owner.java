@@ -48,7 +48,7 @@ final class Owner {
     Owner(JournalContext context) {
         this.context = context;
         this.lease = new OwnerLease(context.settings().lease());
-        this.heartbeat = context.task("The lease of durable operations", this::sendHeartbeat);
+        this.heartbeat = context.createTask("The lease of durable operations", this::sendHeartbeat);
     }
 
     void start() {

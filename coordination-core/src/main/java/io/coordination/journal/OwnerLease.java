@@ -21,8 +21,8 @@ final class OwnerLease {
 
     private long generation;
 
-    OwnerLease(Duration durationNanos) {
-        this.durationNanos = durationNanos.toNanos();
+    OwnerLease(Duration duration) {
+        this.durationNanos = duration.toNanos();
     }
 
     void onRenewed(Moment sentAt, Moment now) {

@@ -65,9 +65,9 @@ final class Recovery {
         this.definitions = definitions;
         this.takeover = takeover;
         this.slots = new Semaphore(context.settings().recoveryConcurrency());
-        this.statisticsTask = context.task("The statistics query of durable operations", this::statistics);
-        this.scanTask = context.task("The recovery of durable operations", this::scan);
-        this.cleanupTask = context.task("The cleanup of durable operations", this::cleanUp);
+        this.statisticsTask = context.createTask("The statistics query of durable operations", this::refreshStatistics);
+        this.scanTask = context.createTask("The recovery of durable operations", this::scan);
+        this.cleanupTask = context.createTask("The cleanup of durable operations", this::cleanUp);
     }
 
     void start() {
@@ -112,7 +112,7 @@ final class Recovery {
         return !hasQueriedStatistics && isRunning && !definitions.isEmpty();
     }
 
-    private void statistics() {
+    private void refreshStatistics() {
         if (isRunning) {
             statisticsTask.requestAfter(context.settings().pollInterval());
             try {
@@ -159,13 +159,13 @@ final class Recovery {
                     && owner.mayTakeOver(attempt, root.getValue())
                     && recoveriesInProgress.add(attempt)) {
                 slots.acquireUninterruptibly();
-                start(attempt);
+                startRecovery(attempt);
             }
         }
         return page.size() < size + activeAttempts.size() ? "" : cursor;
     }
 
-    private void start(String attempt) {
+    private void startRecovery(String attempt) {
         Runnable releaseSlot = () -> {
             recoveriesInProgress.remove(attempt);
             slots.release();

@@ -119,7 +119,7 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
                 true,
                 undoable.step().nodeId());
         new Observers<>(context.observers().get()).tell(observer -> observer.rolledBack(report));
-        return failure == null ? "" : problem(intent.name(), failure);
+        return failure == null ? "" : describeFailure(intent.name(), failure);
     }
 
     private static RollbackContext createRollbackContext(
@@ -145,7 +145,7 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
                 intent.attemptId());
     }
 
-    static String problem(String name, Throwable failure) {
+    static String describeFailure(String name, Throwable failure) {
         return "The rollback of \"" + name + "\" has failed: " + failure;
     }
 

@@ -235,7 +235,7 @@ final class RunningAttempt {
     }
 
     void onRollbackFailed(String name, Throwable failure) {
-        problem = RollbackRunner.problem(name, failure);
+        problem = RollbackRunner.describeFailure(name, failure);
     }
 
     /** Returns the rollback problem, which is empty unless a rollback has failed in this process. */

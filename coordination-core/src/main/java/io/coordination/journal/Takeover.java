@@ -73,7 +73,7 @@ final class Takeover {
             Object unused = rollbackRunner.read(attempt);
             return null;
         } catch (RollbackRunner.UnreadableStepException unreadable) {
-            return reportUnknown(attempt, attempt.root().progress(), unreadable);
+            return reportUnreadable(attempt, attempt.root().progress(), unreadable);
         }
     }
 
@@ -184,7 +184,7 @@ final class Takeover {
         try {
             steps = rollbackRunner.read(attempt);
         } catch (RollbackRunner.UnreadableStepException unreadable) {
-            return reportUnknown(attempt, observed, unreadable);
+            return reportUnreadable(attempt, observed, unreadable);
         }
         if (attempt.hasCrashedTooOften()) {
             String problem = "The last " + observed.crashes()
@@ -241,7 +241,7 @@ final class Takeover {
                 attempt, observed, next.delayed(problem, context.settings().backoff(next.tries())));
     }
 
-    private String reportUnknown(
+    private String reportUnreadable(
             StoredAttempt attempt, Progress observed, RollbackRunner.UnreadableStepException unreadable) {
         String problem = String.valueOf(unreadable.getMessage());
         log.debug("{}", problem, unreadable);

@@ -182,7 +182,7 @@ final class BatchDispatcher {
             List<SentCall> sent = sender.send(batch);
             CompletableFuture<?>[] pending = sent.stream()
                     .map(SentCall::response)
-                    .filter(answer -> !answer.isDone())
+                    .filter(response -> !response.isDone())
                     .toArray(CompletableFuture<?>[]::new);
             if (pending.length == 0) {
                 dispatchReplies(recordResponses(batch, sent));
@@ -230,14 +230,15 @@ final class BatchDispatcher {
         }
         Map<Boolean, List<SentCall>> byDone = inFlight.sent().stream()
                 .collect(Collectors.partitioningBy(sent -> sent.response().isDone()));
-        sendAndDispatch(recordResponses(inFlight.batch(), byDone.getOrDefault(true, List.of())));
+        startWorkerAndDispatch(recordResponses(inFlight.batch(), byDone.getOrDefault(true, List.of())));
         for (SentCall delayed : byDone.getOrDefault(false, List.of())) {
             Object unused = delayed.response()
-                    .whenComplete((answer, failure) -> sendAndDispatch(recordResponses(null, List.of(delayed))));
+                    .whenComplete(
+                            (response, failure) -> startWorkerAndDispatch(recordResponses(null, List.of(delayed))));
         }
     }
 
-    private void sendAndDispatch(List<Reply> replies) {
+    private void startWorkerAndDispatch(List<Reply> replies) {
         startWorker(withLock(() -> reserveWorker(time.nanos())));
         dispatchReplies(replies);
     }
@@ -245,9 +246,9 @@ final class BatchDispatcher {
     /**
      * Records responses, and returns the replies to dispatch.
      *
-     * @param finished the batch that releases its slot; null for a response that arrived after the slot was released
+     * @param finishedBatch the batch that releases its slot; null for a response that arrived after the slot was released
      */
-    private List<Reply> recordResponses(@Nullable Batch finished, List<SentCall> completedCalls) {
+    private List<Reply> recordResponses(@Nullable Batch finishedBatch, List<SentCall> completedCalls) {
         List<Object> responses = new ArrayList<>(completedCalls.size());
         Throwable failure = null;
         boolean hasSuccess = false;
@@ -269,8 +270,8 @@ final class BatchDispatcher {
             for (int i = 0; i < completedCalls.size(); i++) {
                 queue.onResponse(completedCalls.get(i).call(), responses.get(i), replies);
             }
-            if (finished != null) {
-                queue.onBatchReturned(finished);
+            if (finishedBatch != null) {
+                queue.onBatchReturned(finishedBatch);
             }
             completeIfDrained();
             return replies;

@@ -145,27 +145,30 @@ final class BlockedHolders implements LongWaits {
      * Moves the waits that have become long to {@code longWaits}, and adds them to the given list. Returns the time at
      * which the next wait becomes long.
      */
-    private long promoteLongWaits(List<Wait> moved) {
+    private long promoteLongWaits(List<Wait> promoted) {
         long now = time.nanos();
-        for (var element = shortWaits.values().iterator(); element.hasNext(); ) {
-            BlockedThread blocked = element.next();
+        for (var iterator = shortWaits.values().iterator(); iterator.hasNext(); ) {
+            BlockedThread blocked = iterator.next();
             if (blocked.longWaitAt > now) {
                 return blocked.longWaitAt;
             }
-            element.remove();
+            iterator.remove();
             longWaits.put(blocked.wait, blocked);
-            moved.add(blocked.wait);
+            promoted.add(blocked.wait);
         }
         return Alarm.NEVER;
     }
 
     private void breakDeadlocks(
-            List<Wait> startWaits, Function<Resource, List<Hold>> holdsOf, int minThreads, List<Runnable> refusals) {
+            List<Wait> startWaits,
+            Function<Resource, List<Hold>> holdsLookup,
+            int minThreads,
+            List<Runnable> refusals) {
         List<Deadlock> found;
         // Search again, because a lease with several holders can be part of several cycles
         do {
-            found = DeadlockSearch.findDeadlocks(startWaits, holdsOf).stream()
-                    .filter(element -> element.holds().stream()
+            found = DeadlockSearch.findDeadlocks(startWaits, holdsLookup).stream()
+                    .filter(candidate -> candidate.holds().stream()
                                     .map(Hold::holder)
                                     .distinct()
                                     .count()
@@ -174,7 +177,7 @@ final class BlockedHolders implements LongWaits {
             for (Deadlock deadlock : found) {
                 // Leases and waits can end during a search. If all of them still exist, they existed at the same time.
                 if (deadlock.holds().stream()
-                        .allMatch(hold -> holdsOf.apply(hold.resource()).contains(hold))) {
+                        .allMatch(hold -> holdsLookup.apply(hold.resource()).contains(hold))) {
                     refusals.add(removeVictim(deadlock));
                 }
             }
@@ -199,7 +202,9 @@ final class BlockedHolders implements LongWaits {
 
     private List<Hold> findHoldsInFrames(Resource resource) {
         Grant grant = findValidGrant(resource);
-        return grant == null ? List.of() : holds(resource, grant.frames().holders());
+        return grant == null
+                ? List.of()
+                : findBlockedHolds(resource, grant.frames().holders());
     }
 
     private List<Hold> findLongHolds(Resource resource) {
@@ -210,7 +215,7 @@ final class BlockedHolders implements LongWaits {
         List<Thread> threads = grant.isFrameless
                 ? List.of(Objects.requireNonNull(grant.waiter.thread))
                 : grant.frames().holders();
-        return holds(resource, threads).stream()
+        return findBlockedHolds(resource, threads).stream()
                 .filter(hold -> longWaits.containsKey(hold.holder()))
                 .toList();
     }
@@ -220,7 +225,7 @@ final class BlockedHolders implements LongWaits {
         return grant == null || grant.hasEnded() || grant.tenure.isExpired(time.now()) ? null : grant;
     }
 
-    private List<Hold> holds(Resource resource, List<Thread> threads) {
+    private List<Hold> findBlockedHolds(Resource resource, List<Thread> threads) {
         List<Hold> holds = new ArrayList<>(1);
         for (Thread thread : threads) {
             BlockedThread blocked = byThread.get(thread);

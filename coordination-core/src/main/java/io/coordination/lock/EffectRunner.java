@@ -25,8 +25,8 @@ final class EffectRunner {
     private final LeaseStore store;
     private final Observers<LockObserver> observers;
     private final LockCounters counters;
-    private final WarningLimit riskWarnings;
-    private final WarningLimit deadlockWarnings;
+    private final WarningRateLimiter riskWarnings;
+    private final WarningRateLimiter deadlockWarnings;
     private final Function<Resource, Stripe> stripeResolver;
 
     EffectRunner(
@@ -35,8 +35,8 @@ final class EffectRunner {
             LockCounters counters,
             Function<Resource, Stripe> stripeResolver,
             TimeSource time) {
-        this.riskWarnings = new WarningLimit(time);
-        this.deadlockWarnings = new WarningLimit(time);
+        this.riskWarnings = new WarningRateLimiter(time);
+        this.deadlockWarnings = new WarningRateLimiter(time);
         this.store = store;
         this.observers = new Observers<>(observers);
         this.counters = counters;
@@ -64,18 +64,18 @@ final class EffectRunner {
             Waiter waiter = waiting.waiter();
             log.debug("{} waits for {} with ticket {}", waiter.holder, waiter.resource, waiter.ticket);
             observers.tell(observer -> observer.waiting(waiter.resource));
-        } else if (effect instanceof Effect.WaitAbandoned gaveUp) {
+        } else if (effect instanceof Effect.WaitAbandoned abandoned) {
             counters.onWaitEnded();
-            log.debug("{} no longer waits for {}", gaveUp.waiter().holder, gaveUp.waiter().resource);
-            reportNotAcquired(gaveUp.waiter(), null, gaveUp.at());
-        } else if (effect instanceof Effect.AtRisk atRiskReport) {
-            atRiskReport(atRiskReport.grant(), atRiskReport.cause());
-        } else if (effect instanceof Effect.LongHoldWarning longHoldWarning) {
-            longHoldWarning(longHoldWarning.grant());
+            log.debug("{} no longer waits for {}", abandoned.waiter().holder, abandoned.waiter().resource);
+            reportNotAcquired(abandoned.waiter(), null, abandoned.at());
+        } else if (effect instanceof Effect.AtRisk atRisk) {
+            reportAtRisk(atRisk.grant(), atRisk.cause());
+        } else if (effect instanceof Effect.LongHoldWarning longHold) {
+            warnAboutLongHold(longHold.grant());
         } else if (effect instanceof Effect.HoldUnconfirmed unconfirmed) {
             warnHoldUnconfirmed(unconfirmed.grant());
-        } else if (effect instanceof Effect.Ended grantEnd) {
-            grantEnd(grantEnd.grant());
+        } else if (effect instanceof Effect.Ended ended) {
+            onGrantEnded(ended.grant());
         }
     }
 
@@ -175,7 +175,7 @@ final class EffectRunner {
 
     // ---- holders
 
-    private void atRiskReport(Grant grant, @Nullable Throwable cause) {
+    private void reportAtRisk(Grant grant, @Nullable Throwable cause) {
         String bottleneck = store.bottleneck();
         log.atLevel(riskWarnings.tryAcquire() ? Level.WARN : Level.DEBUG)
                 .setCause(cause)
@@ -189,7 +189,7 @@ final class EffectRunner {
         observers.tell(observer -> observer.atRisk(grant.waiter.resource, grant.token()));
     }
 
-    private void longHoldWarning(Grant grant) {
+    private void warnAboutLongHold(Grant grant) {
         log.warn(
                 "The lease on {} with token {} has been held by {} for half of its maximum hold of {},"
                         + " after which it ends. Shorten the work, or raise maximum-hold.",
@@ -207,7 +207,7 @@ final class EffectRunner {
                         grant.waiter.resource);
     }
 
-    private void grantEnd(Grant grant) {
+    private void onGrantEnded(Grant grant) {
         Waiter waiter = grant.waiter;
         LeaseLoss loss = grant.loss();
         if (loss != null) {

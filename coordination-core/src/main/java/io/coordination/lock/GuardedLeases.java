@@ -16,7 +16,7 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
      * @param lease a handle or a group of handles; the caller must release it if this method throws
      */
     void awaitCheck(Lease lease) throws InterruptedException {
-        CompletableFuture<?> guardCheck = guardCheck(lease);
+        CompletableFuture<?> guardCheck = startCheck(lease);
         try {
             if (guardCheck != null) {
                 guardCheck.get();
@@ -46,7 +46,7 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
      * lease.
      */
     void complete(CompletableFuture<Lease> result, LeaseHandle lease, Consumer<LeaseHandle> onReady) {
-        CompletableFuture<?> guardCheck = guardCheck(lease);
+        CompletableFuture<?> guardCheck = startCheck(lease);
         if (guardCheck == null) {
             complete(result, lease, onReady, null);
         } else {
@@ -70,7 +70,7 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
         }
     }
 
-    private @Nullable CompletableFuture<?> guardCheck(Lease lease) {
+    private @Nullable CompletableFuture<?> startCheck(Lease lease) {
         if (guard == null) {
             return null;
         }

@@ -37,7 +37,7 @@ final class LeaseHandle implements Lease {
     /**
      * Measured in real time, so that it bounds a caller's wait even if the manager is closed or its clock is frozen.
      */
-    private static final long CONFIRMATION_TIMEOUT = TimeUnit.SECONDS.toNanos(2);
+    private static final long CONFIRMATION_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Grant grant;
     private final ManagerContext manager;
@@ -216,14 +216,14 @@ final class LeaseHandle implements Lease {
      */
     void closeUnused() {
         if (closeHandle()) {
-            step((lock, now) -> lock.giveUp(grant.waiter, now));
+            step((lock, now) -> lock.cancelWait(grant.waiter, now));
         }
     }
 
     /** Like {@link #closeUnused}, but also ends the minimum hold of a grant that has already ended. */
     void closeAndEndMinimumHold() {
         if (closeHandle() || grant.hasEnded()) {
-            step((lock, now) -> lock.giveUp(grant.waiter, now));
+            step((lock, now) -> lock.cancelWait(grant.waiter, now));
         }
     }
 
@@ -231,7 +231,7 @@ final class LeaseHandle implements Lease {
     public boolean closeAndWait() {
         CompletableFuture<Boolean> confirmation = closeAndGetConfirmation();
         try {
-            return confirmation.get(CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
+            return confirmation.get(CONFIRMATION_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             boolean isReleased = withTimeout(confirmation).join();
             InterruptibleThread.interruptAgain();
@@ -260,7 +260,7 @@ final class LeaseHandle implements Lease {
     }
 
     private static CompletableFuture<Boolean> withTimeout(CompletableFuture<Boolean> confirmation) {
-        return Callbacks.completeOnTimeout(confirmation, false, CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
+        return Callbacks.completeOnTimeout(confirmation, false, CONFIRMATION_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
     }
 
     private CompletableFuture<Boolean> closeAndGetConfirmation() {

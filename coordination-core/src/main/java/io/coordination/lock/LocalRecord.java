@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class LocalRecord {
 
     /** How long a free lease is reserved for the first waiter once it has been woken. */
-    static final long RESERVATION_TIMEOUT = Duration.ofMillis(250).toNanos();
+    static final long RESERVATION_TIMEOUT_NANOS = Duration.ofMillis(250).toNanos();
 
     /** How long a waiter keeps its place in the queue after its retry is due. */
-    private static final long WAITER_GRACE_PERIOD = Duration.ofSeconds(1).toNanos();
+    private static final long WAITER_GRACE_PERIOD_NANOS = Duration.ofSeconds(1).toNanos();
 
     private @Nullable Ticket owner;
     private @Nullable Holder holder;
@@ -48,8 +48,8 @@ final class LocalRecord {
             grant(ticket, request.holder(), request.lease(), now, tokenClock);
             return grantedResponse(request);
         }
-        long retryAt = isFree() ? freeSince + RESERVATION_TIMEOUT : leaseEnd;
-        queue.put(ticket, retryAt + WAITER_GRACE_PERIOD);
+        long retryAt = isFree() ? freeSince + RESERVATION_TIMEOUT_NANOS : leaseEnd;
+        queue.put(ticket, retryAt + WAITER_GRACE_PERIOD_NANOS);
         Duration remaining = Duration.ofNanos(Math.max(0, retryAt - now.nanos()));
         return new AcquireAnswer.Busy(remaining, isFree() || holder == null ? null : holder.toString());
     }
@@ -129,7 +129,8 @@ final class LocalRecord {
             }
             if (now.nanos()
                     < Math.min(
-                            freeSince + RESERVATION_TIMEOUT, queue.firstEntry().getValue())) {
+                            freeSince + RESERVATION_TIMEOUT_NANOS,
+                            queue.firstEntry().getValue())) {
                 return false;
             }
             queue.remove(first);

@@ -39,20 +39,22 @@ record LockStatusReader(
     List<Acquisition> acquisitions(Resource resource, int maximum) {
         List<Acquisition> found = new ArrayList<>();
         long now = time.nanos();
-        Function<Waiter, Acquisition> waiting = waiter -> new Acquisition(
+        Function<Waiter, Acquisition> toAcquisition = waiter -> new Acquisition(
                 waiter.holder, waiter.thread, false, Duration.ofNanos(Math.max(0, now - waiter.startedAt.nanos())));
         Object unused = stripes.apply(resource).read(resource, lock -> {
             Grant grant = lock.held();
             if (grant != null && !grant.hasEnded() && maximum > 0) {
-                Duration held = Duration.ofNanos(Math.max(0, now - grant.grantedAt.nanos()));
-                found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, held));
+                Duration heldFor = Duration.ofNanos(Math.max(0, now - grant.grantedAt.nanos()));
+                found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, heldFor));
             }
-            return found.addAll(
-                    callers(lock).limit(maximum - found.size()).map(waiting).toList());
+            return found.addAll(callers(lock)
+                    .limit(maximum - found.size())
+                    .map(toAcquisition)
+                    .toList());
         });
         found.addAll(permits.callers(resource).stream()
                 .limit(maximum - found.size())
-                .map(waiting)
+                .map(toAcquisition)
                 .toList());
         return found;
     }

@@ -34,7 +34,7 @@ final class PermitQueue {
      */
     private static final int REQUEUE_BATCH_SIZE = 16;
 
-    private static final long REQUEUE_INTERVAL = Duration.ofMillis(50).toNanos();
+    private static final long REQUEUE_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
 
     /** The number of placeholders that are sampled to determine the reason for a refusal. */
     private static final int REFUSAL_SAMPLE_SIZE = 16;
@@ -116,7 +116,7 @@ final class PermitQueue {
         callers.add(caller);
         nonWaitingCallers += caller.isSingleAttempt() ? 1 : 0;
         if (isSaturated && caller.isSingleAttempt()) {
-            refuse(caller, refusal(caller), now);
+            refuse(caller, refusalFor(caller), now);
         } else if (isSaturated) {
             reportWaiting(caller);
         }
@@ -145,9 +145,9 @@ final class PermitQueue {
             requestedPermits.clear(first.number());
         }
         if (answer instanceof AcquireAnswer.PermitGranted permitFound) {
-            permitFound(search.only(permitFound.permit()), permitFound.permit(), permitFound.lease(), isAwaited);
+            onPermitFound(search.only(permitFound.permit()), permitFound.permit(), permitFound.lease(), isAwaited);
         } else if (answer instanceof AcquireAnswer.Granted granted) {
-            permitFound(search.only(first), first, granted, isAwaited);
+            onPermitFound(search.only(first), first, granted, isAwaited);
         } else if (!isAwaited) {
             effects.forward(search.only(first), answer);
         } else if (answer instanceof AcquireAnswer.NoFreePermit) {
@@ -165,7 +165,7 @@ final class PermitQueue {
         }
     }
 
-    private void permitFound(LeaseRequest request, Permit permit, AcquireAnswer.Granted granted, boolean isAwaited) {
+    private void onPermitFound(LeaseRequest request, Permit permit, AcquireAnswer.Granted granted, boolean isAwaited) {
         Waiter first = callers.queue.peek();
         if (isAwaited && first != null && isEligible(first, permit, request.lease())) {
             dequeueServed(first);
@@ -210,7 +210,7 @@ final class PermitQueue {
         }
         for (Waiter expired : callers.removeTimedOut(now)) {
             nonWaitingCallers -= expired.isSingleAttempt() ? 1 : 0;
-            effects.report(new Effect.Refuse(expired, refusal(expired), now));
+            effects.report(new Effect.Refuse(expired, refusalFor(expired), now));
         }
         if (!isSaturated) {
             search(now);
@@ -219,7 +219,7 @@ final class PermitQueue {
             callers.queue.stream()
                     .filter(Waiter::isSingleAttempt)
                     .toList()
-                    .forEach(caller -> refuse(caller, refusal(caller), now));
+                    .forEach(caller -> refuse(caller, refusalFor(caller), now));
         }
         if (callers.queue.isEmpty()) {
             removePlaceholders();
@@ -282,8 +282,8 @@ final class PermitQueue {
      */
     private @Nullable Permit nextUntriedPermit(Waiter first, Ticket ticket) {
         int limit = first.options.permits();
-        long mixed = (ticket.micros() + ticket.owner().hashCode()) * 0x9E3779B97F4A7C15L;
-        Permit start = new Permit(lock, (int) ((mixed >>> 33) % limit), limit);
+        long hash = (ticket.micros() + ticket.owner().hashCode()) * 0x9E3779B97F4A7C15L;
+        Permit start = new Permit(lock, (int) ((hash >>> 33) % limit), limit);
         Permit fallback = null;
         for (int steps = 0; steps < limit; steps++) {
             Permit permit = start.plus(steps);
@@ -324,7 +324,7 @@ final class PermitQueue {
                 || placeholders.keySet().iterator().next().callerTicket.equals(first)) {
             return;
         }
-        if (requeuedAt + REQUEUE_INTERVAL <= now.nanos()) {
+        if (requeuedAt + REQUEUE_INTERVAL_NANOS <= now.nanos()) {
             requeuedAt = now.nanos();
             answeredPlaceholders()
                     .filter(placeholder -> !placeholder.callerTicket.equals(first))
@@ -332,7 +332,7 @@ final class PermitQueue {
                     .toList()
                     .forEach(this::leave);
         }
-        nextRequeueAt = requeuedAt + REQUEUE_INTERVAL;
+        nextRequeueAt = requeuedAt + REQUEUE_INTERVAL_NANOS;
     }
 
     /**
@@ -370,7 +370,7 @@ final class PermitQueue {
                 : oldestSearch().sentAt().nanos() + oldestSearch().lease().toNanos();
     }
 
-    private Refusal refusal(Waiter caller) {
+    private Refusal refusalFor(Waiter caller) {
         List<Refusal> refusals = placeholders.keySet().stream()
                 .limit(REFUSAL_SAMPLE_SIZE)
                 .map(permitState::lastRefusal)
@@ -383,7 +383,7 @@ final class PermitQueue {
             return Refusal.storeUnavailable(new TimeoutException("no response before the wait timed out"));
         }
         return refusals.stream()
-                .filter(answer -> answer.cause() != null)
+                .filter(candidate -> candidate.cause() != null)
                 .findFirst()
                 .orElseGet(() -> busyRefusal(caller.options.permits()));
     }

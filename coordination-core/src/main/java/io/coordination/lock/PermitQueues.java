@@ -97,7 +97,9 @@ final class PermitQueues {
     }
 
     private void release(Waiter waiter) {
-        manager.stripes.apply(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.giveUp(waiter, now));
+        manager.stripes
+                .apply(waiter.resource)
+                .stepIfPresent(waiter.resource, (lock, now) -> lock.cancelWait(waiter, now));
     }
 
     private void updateLock(Resource permit, BiConsumer<ResourceLock, Moment> step) {

@@ -29,7 +29,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
-    private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
      * The wait that is reported instead of zero for a busy lock. A successful poll triggers the next attempt earlier.
@@ -37,7 +37,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private static final Duration FALLBACK_WAIT = Duration.ofSeconds(5);
 
     private final BlockingLeaseStore store;
-    private final Look poll;
+    private final Look freeLockQuery;
     private final SharedWakeUps wakeUps;
     private final TimeSource time;
     private final Alarm alarm;
@@ -60,13 +60,13 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
      */
     public PolledLeaseStore(
             BlockingLeaseStore store,
-            Look poll,
+            Look freeLockQuery,
             SharedWakeUps wakeUps,
             String name,
             TimeSource time,
             Scheduler scheduler) {
         this.store = store;
-        this.poll = poll;
+        this.freeLockQuery = freeLockQuery;
         this.wakeUps = wakeUps;
         this.time = time;
         this.worker = Workers.onDemand(name);
@@ -84,7 +84,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private AcquireAnswer track(LeaseRequest request, AcquireAnswer answer) {
         if (answer instanceof AcquireAnswer.Busy busy) {
             awaited.put(request.resource(), request.ticket());
-            alarm.ringNoLaterThan(time.nanos() + INTERVAL);
+            alarm.ringNoLaterThan(time.nanos() + POLL_INTERVAL_NANOS);
             return busy.remaining().isZero()
                     ? new AcquireAnswer.Busy(FALLBACK_WAIT, busy.holder(), busy.elsewhere())
                     : busy;
@@ -132,7 +132,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     private void poll() {
         try {
-            for (Resource free : poll.free(List.copyOf(awaited.keySet()))) {
+            for (Resource free : freeLockQuery.free(List.copyOf(awaited.keySet()))) {
                 // A woken waiter retries, and is added again if the store rejects it
                 awaited.remove(free);
                 wakeUps.notifyLocalListeners(free);
@@ -141,7 +141,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
             log.debug("Polling for free locks failed; retrying in one second", e);
         }
         if (!awaited.isEmpty()) {
-            alarm.ringNoLaterThan(time.nanos() + INTERVAL);
+            alarm.ringNoLaterThan(time.nanos() + POLL_INTERVAL_NANOS);
         }
     }
 

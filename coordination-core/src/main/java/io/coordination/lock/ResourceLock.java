@@ -84,7 +84,7 @@ final class ResourceLock {
      * Cancels a wait. Called when the caller has stopped waiting; a grant that arrived in the meantime is released,
      * because the caller has no handle to it.
      */
-    void giveUp(Waiter waiter, Moment now) {
+    void cancelWait(Waiter waiter, Moment now) {
         expireIfDue(now);
         if (waiters.queue.remove(waiter)) {
             effects.add(new Effect.WaitAbandoned(waiter, now));
@@ -160,14 +160,14 @@ final class ResourceLock {
 
     void onRenewResponse(LeaseRequest request, RenewAnswer answer, Moment now) {
         expireIfDue(now);
-        Grant held = grant;
-        if (held == null || !held.tenure.ticket.equals(request.ticket())) {
+        Grant currentGrant = grant;
+        if (currentGrant == null || !currentGrant.tenure.ticket.equals(request.ticket())) {
             return;
         }
         if (answer instanceof RenewAnswer.NotHeld) {
-            handleLoss(held, LeaseLoss.Reason.TAKEN, now);
+            handleLoss(currentGrant, LeaseLoss.Reason.TAKEN, now);
         } else {
-            Renewals.onResponse(held, request, answer, now, effects);
+            Renewals.onResponse(currentGrant, request, answer, now, effects);
             dropGrantIfShuttingDown(now);
         }
     }
@@ -181,9 +181,9 @@ final class ResourceLock {
         }
     }
 
-    void storeHold(Grant held, Duration maxRenewal, Moment now) {
+    void storeHold(Grant currentGrant, Duration maxRenewal, Moment now) {
         expireIfDue(now);
-        MinimumHolds.begin(held, maxRenewal, now, effects);
+        MinimumHolds.begin(currentGrant, maxRenewal, now, effects);
     }
 
     void onReleased(Grant endedGrant, Moment now) {
@@ -223,7 +223,7 @@ final class ResourceLock {
             grant.tenure.recordContention(true, now);
         }
         if (storeRequest != null) {
-            storeRequest.woken(now);
+            storeRequest.onWakeUp(now);
             attemptIfDue(now);
         }
     }
@@ -232,12 +232,12 @@ final class ResourceLock {
     @Nullable
     LeaseLoss revoke(Moment now) {
         expireIfDue(now);
-        Grant held = grant;
-        if (held == null) {
+        Grant currentGrant = grant;
+        if (currentGrant == null) {
             return null;
         }
-        handleLoss(held, LeaseLoss.Reason.REVOKED, now);
-        return new LeaseLoss(resource, held.token(), held.waiter.holder, LeaseLoss.Reason.REVOKED);
+        handleLoss(currentGrant, LeaseLoss.Reason.REVOKED, now);
+        return new LeaseLoss(resource, currentGrant.token(), currentGrant.waiter.holder, LeaseLoss.Reason.REVOKED);
     }
 
     void tick(Moment now) {
@@ -379,11 +379,11 @@ final class ResourceLock {
         }
     }
 
-    private void handleLoss(Grant held, LeaseLoss.Reason reason, Moment now) {
-        GrantTerminator.markLost(held, reason, now, effects);
-        if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.onLeaseExpired(held, now, effects)) {
-            endTenure(held.tenure, now);
-        } else if (isShuttingDown || MinimumHolds.mayHaveElapsed(held, now)) {
+    private void handleLoss(Grant currentGrant, LeaseLoss.Reason reason, Moment now) {
+        GrantTerminator.markLost(currentGrant, reason, now, effects);
+        if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.onLeaseExpired(currentGrant, now, effects)) {
+            endTenure(currentGrant.tenure, now);
+        } else if (isShuttingDown || MinimumHolds.mayHaveElapsed(currentGrant, now)) {
             clearGrant(now);
         }
     }
@@ -394,13 +394,13 @@ final class ResourceLock {
         }
     }
 
-    private void checkGrant(Grant held, Moment now) {
-        if (held.hasEnded() && held.minimumHoldEnd() <= now.nanos()) {
-            handOverOrRelease(held, now);
-        } else if (!held.hasEnded() && held.maximumHoldEnd() <= now.nanos()) {
-            handleLoss(held, LeaseLoss.Reason.MAXIMUM_HOLD, now);
+    private void checkGrant(Grant currentGrant, Moment now) {
+        if (currentGrant.hasEnded() && currentGrant.minimumHoldEnd() <= now.nanos()) {
+            handOverOrRelease(currentGrant, now);
+        } else if (!currentGrant.hasEnded() && currentGrant.maximumHoldEnd() <= now.nanos()) {
+            handleLoss(currentGrant, LeaseLoss.Reason.MAXIMUM_HOLD, now);
         } else {
-            Renewals.tick(held, now, effects);
+            Renewals.tick(currentGrant, now, effects);
         }
     }
 

@@ -27,7 +27,7 @@ final class StoreRequest {
     private boolean releasedDuringAttempt;
     private long due;
     private long wakeUpWindowStart;
-    private int woken;
+    private int wakeUpCount;
     private int failures;
     private @Nullable Throwable failure;
     private AcquireAnswer.@Nullable Busy busy;
@@ -62,14 +62,14 @@ final class StoreRequest {
     }
 
     void onNotGranted(AcquireAnswer answer, Moment now) {
-        if (answer instanceof AcquireAnswer.Busy refusal) {
-            busy(refusal, now);
+        if (answer instanceof AcquireAnswer.Busy busyAnswer) {
+            onBusy(busyAnswer, now);
         } else if (answer instanceof AcquireAnswer.Unknown unknown) {
             onFailed(unknown.cause(), now);
         }
     }
 
-    private void busy(AcquireAnswer.Busy answer, Moment now) {
+    private void onBusy(AcquireAnswer.Busy answer, Moment now) {
         outstanding = null;
         failures = 0;
         failure = null;
@@ -80,7 +80,7 @@ final class StoreRequest {
         if (releasedDuringAttempt) {
             onOwnLeaseReleased(now);
         } else if (wokenDuringAttempt) {
-            woken(now);
+            onWakeUp(now);
         }
     }
 
@@ -105,19 +105,19 @@ final class StoreRequest {
     }
 
     /** Makes the next attempt due immediately, unless too many wake-ups within the retry interval were unsuccessful. */
-    void woken(Moment now) {
+    void onWakeUp(Moment now) {
         if (outstanding != null) {
             wokenDuringAttempt = true;
             return;
         }
-        if (woken == 0 || now.nanos() - wakeUpWindowStart >= retryIntervalNanos) {
+        if (wakeUpCount == 0 || now.nanos() - wakeUpWindowStart >= retryIntervalNanos) {
             wakeUpWindowStart = now.nanos();
-            woken = 0;
+            wakeUpCount = 0;
         }
-        long attempt = woken < MAX_WAKE_UPS ? now.nanos() : wakeUpWindowStart + retryIntervalNanos;
-        if (attempt < due) {
-            due = attempt;
-            woken++;
+        long nextAttemptAt = wakeUpCount < MAX_WAKE_UPS ? now.nanos() : wakeUpWindowStart + retryIntervalNanos;
+        if (nextAttemptAt < due) {
+            due = nextAttemptAt;
+            wakeUpCount++;
         }
     }
 

@@ -19,7 +19,7 @@ final class StoredHold {
 
     private Moment since;
     private long until;
-    private long nextAttempt;
+    private long nextAttemptAt;
     private long requestedUntil;
     private long confirmedUntil;
     private Moment confirmedFrom;
@@ -44,7 +44,7 @@ final class StoredHold {
         if (end != until) {
             until = end;
             since = now;
-            nextAttempt = now.nanos();
+            nextAttemptAt = now.nanos();
         }
     }
 
@@ -74,7 +74,7 @@ final class StoredHold {
     }
 
     long due() {
-        return isRenewalNeeded() ? Math.max(nextAttempt, until - maxRenewal) : Alarm.NEVER;
+        return isRenewalNeeded() ? Math.max(nextAttemptAt, until - maxRenewal) : Alarm.NEVER;
     }
 
     /**
@@ -82,14 +82,14 @@ final class StoredHold {
      * pending renewals of different lengths.
      */
     Duration startAttempt(Moment now) {
-        nextAttempt = now.nanos() + Math.max(tenure.lease.toNanos(), now.nanos() - since.nanos()) / 12;
+        nextAttemptAt = now.nanos() + Math.max(tenure.lease.toNanos(), now.nanos() - since.nanos()) / 12;
         requestedUntil = Math.max(requestedUntil, until);
         return Duration.ofNanos(until - now.nanos());
     }
 
     void retryUnlessOutstanding(Moment now) {
         if (confirmation == null) {
-            nextAttempt = now.nanos();
+            nextAttemptAt = now.nanos();
         }
     }
 

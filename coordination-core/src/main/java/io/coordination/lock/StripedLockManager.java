@@ -53,7 +53,7 @@ final class StripedLockManager implements DistributedLockManager {
     private final PermitQueues permits;
     private final LockStatusReader statusReader;
     private final GuardedLeases guardedLeases;
-    private final LeaseHandle.ManagerContext handleManager;
+    private final LeaseHandle.ManagerContext handleContext;
     private final Stripe.Step<LockOptions, Waiter> acquireStep = this::acquireStep;
     private final BiConsumer<Waiter, Refusal> refuse = this::refuse;
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
@@ -73,13 +73,13 @@ final class StripedLockManager implements DistributedLockManager {
         this.ownedScheduler = builder.scheduler != null ? null : scheduler;
         this.counters = new LockCounters(builder.maximumWaiting, builder.maximumResources);
         this.runner = new EffectRunner(store, builder.observers, counters, this::stripe, time);
-        this.handleManager = new LeaseHandle.ManagerContext(
+        this.handleContext = new LeaseHandle.ManagerContext(
                 time,
                 this::stripe,
                 frames,
                 new WorkListeners(builder.workListeners, time),
                 new HoldLimit(maxLease),
-                this::callback);
+                this::toAsyncCallback);
         this.alarm = new Alarm(scheduler, this::tick);
         this.blockedHolders =
                 new BlockedHolders(time, scheduler, resource -> stripe(resource).read(resource, ResourceLock::held));
@@ -122,7 +122,7 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Lease leaseForCurrentThread(Waiter waiter, WaitOutcome outcome) {
-        LeaseHandle lease = lease(waiter, outcome);
+        LeaseHandle lease = toLeaseOrThrow(waiter, outcome);
         lease.assignToCallingThread();
         return lease;
     }
@@ -155,14 +155,14 @@ final class StripedLockManager implements DistributedLockManager {
             waiter.thenRunAsync(decorate(() -> completeAcquisition(waiter, result, onReady)), executor)
                     .whenComplete((done, rejected) -> {
                         if (rejected != null) {
-                            giveUp(waiter);
+                            cancelWait(waiter);
                             result.completeExceptionally(rejected);
                         }
                     });
         }
         result.whenComplete((lease, failure) -> {
             if (result.isCancelled()) {
-                giveUp(waiter);
+                cancelWait(waiter);
             }
         });
         return result;
@@ -284,9 +284,9 @@ final class StripedLockManager implements DistributedLockManager {
         }
     }
 
-    private Runnable callback(Runnable task) {
-        Runnable decorate = decorate(task);
-        return () -> executor.execute(decorate);
+    private Runnable toAsyncCallback(Runnable task) {
+        Runnable decorated = decorate(task);
+        return () -> executor.execute(decorated);
     }
 
     // ---- waiting
@@ -308,7 +308,7 @@ final class StripedLockManager implements DistributedLockManager {
                 return guardedLeases.awaitOutcome(waiter, refuse);
             }
         } catch (InterruptedException interrupted) {
-            giveUp(waiter);
+            cancelWait(waiter);
             throw interrupted;
         } catch (ExecutionException unexpected) {
             throw new IllegalStateException("A wait must not complete exceptionally", unexpected);
@@ -359,27 +359,27 @@ final class StripedLockManager implements DistributedLockManager {
 
     private void completeAcquisition(Waiter waiter, CompletableFuture<Lease> result, Consumer<LeaseHandle> onReady) {
         try {
-            guardedLeases.complete(result, lease(waiter, waiter.join()), onReady);
+            guardedLeases.complete(result, toLeaseOrThrow(waiter, waiter.join()), onReady);
         } catch (LockNotAcquiredException refused) {
             result.completeExceptionally(refused);
         }
     }
 
-    private LeaseHandle lease(Waiter waiter, WaitOutcome outcome) {
+    private LeaseHandle toLeaseOrThrow(Waiter waiter, WaitOutcome outcome) {
         if (outcome instanceof Refusal refusal) {
             Duration waited = Duration.ofNanos(Math.max(0, time.nanos() - waiter.startedAt.nanos()));
             throw refusal.deadlock() == null
                     ? new LockNotAcquiredException(waiter.resource, refusal, waited)
                     : new LockDeadlockException(waiter.resource, refusal, waited);
         }
-        return new LeaseHandle((Grant) outcome, handleManager);
+        return new LeaseHandle((Grant) outcome, handleContext);
     }
 
-    private void giveUp(Waiter waiter) {
+    private void cancelWait(Waiter waiter) {
         if (waiter.options.permits() > 1) {
             permits.cancel(waiter);
         } else {
-            stripe(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.giveUp(waiter, now));
+            stripe(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.cancelWait(waiter, now));
         }
     }
 

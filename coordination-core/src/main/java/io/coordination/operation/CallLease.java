@@ -18,15 +18,18 @@ final class CallLease {
 
     private final Operation<?> operation;
     private final OperationOptions options;
-    private final LockSet lock;
+    private final LockSet lockSet;
     private final @Nullable DistributedLockManager manager;
     private volatile @Nullable Lease heldLease;
 
     CallLease(
-            Operation<?> operation, OperationOptions options, LockSet lock, @Nullable DistributedLockManager manager) {
+            Operation<?> operation,
+            OperationOptions options,
+            LockSet lockSet,
+            @Nullable DistributedLockManager manager) {
         this.operation = operation;
         this.options = options;
-        this.lock = lock;
+        this.lockSet = lockSet;
         this.manager = manager;
     }
 
@@ -42,8 +45,8 @@ final class CallLease {
             current.ensureHeld();
             return current;
         }
-        Lease acquired = acquire(lock);
-        acquired.onLost(lossException -> onLost.accept(toLeaseLostException(acquired)));
+        Lease acquired = acquire(lockSet);
+        acquired.onLost(loss -> onLost.accept(toLeaseLostException(acquired)));
         return acquired;
     }
 
@@ -58,18 +61,20 @@ final class CallLease {
             LockSets.closeAndEndMinimumHold(current);
             heldLease = null;
         }
-        return acquire(lock.withOptions(this::limitToRollbackTimeout));
+        return acquire(lockSet.withOptions(this::limitToRollbackTimeout));
     }
 
     private LockOptions limitToRollbackTimeout(LockOptions lockOptions) {
         Duration maxWait = options.rollbackTimeout();
-        Duration wait = lockOptions.waitAtMost();
-        return wait != null && wait.compareTo(maxWait) < 0 ? lockOptions : lockOptions.withWaitAtMost(maxWait);
+        Duration configuredWait = lockOptions.waitAtMost();
+        return configuredWait != null && configuredWait.compareTo(maxWait) < 0
+                ? lockOptions
+                : lockOptions.withWaitAtMost(maxWait);
     }
 
     private Lease acquire(LockSet locks) throws InterruptedException {
         if (manager == null) {
-            throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lock
+            throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lockSet
                     + ", but its executor has no lock manager. Set one with OperationExecutorBuilder.locks.");
         }
         Lease acquired = LockSets.acquire(manager, locks);

@@ -171,50 +171,50 @@ final class CallRunner {
          * registering its callback, or the thread that completes the stage.
          */
         private @Nullable Step awaitStage(int attempt, CompletionStage<?> stage) {
-            AtomicReference<@Nullable Result> end = new AtomicReference<>();
-            AtomicBoolean hasOtherSideArrived = new AtomicBoolean();
+            AtomicReference<@Nullable Result> resultHolder = new AtomicReference<>();
+            AtomicBoolean firstThreadArrived = new AtomicBoolean();
             try {
                 stage.whenComplete((value, failure) -> {
                     Result result = new Result(value, failure);
-                    if (end.compareAndSet(null, result) && hasOtherSideArrived.getAndSet(true)) {
+                    if (resultHolder.compareAndSet(null, result) && firstThreadArrived.getAndSet(true)) {
                         new Execution(call, false).onAsyncCompletion(attempt, result);
                     }
                 });
             } catch (RuntimeException | Error callbackFailure) {
                 return onBodyExit(attempt, true, null, callbackFailure);
             }
-            return hasOtherSideArrived.getAndSet(true)
-                    ? onStageCompleted(attempt, Objects.requireNonNull(end.get()))
+            return firstThreadArrived.getAndSet(true)
+                    ? onStageCompleted(attempt, Objects.requireNonNull(resultHolder.get()))
                     : null;
         }
 
         /** Called on the thread that completed the stage, which must not be blocked by an interceptor. */
-        private void onAsyncCompletion(int attempt, Result end) {
+        private void onAsyncCompletion(int attempt, Result stageResult) {
             if (call.interceptor == null) {
-                Object unused = offload(onStageCompleted(attempt, end));
+                Object unused = offload(onStageCompleted(attempt, stageResult));
             } else {
-                continueOnWorker(call, () -> onStageCompleted(attempt, end));
+                continueOnWorker(call, () -> onStageCompleted(attempt, stageResult));
             }
         }
 
-        private @Nullable Step onStageCompleted(int attempt, Result end) {
-            Throwable wrapper = end.failure();
+        private @Nullable Step onStageCompleted(int attempt, Result stageResult) {
+            Throwable wrapper = stageResult.failure();
             Throwable cause = wrapper instanceof CompletionException ? wrapper.getCause() : null;
             Throwable failure = cause == null ? wrapper : cause;
             LeaseLostException loss = call.lease == null ? null : call.lease.lossException();
             if (failure != null && loss != null && failure != loss) {
                 failure.addSuppressed(loss);
             }
-            return onBodyExit(attempt, true, end.value(), failure == null ? loss : failure);
+            return onBodyExit(attempt, true, stageResult.value(), failure == null ? loss : failure);
         }
 
         private @Nullable Step onBodyExit(
                 int attempt, boolean bodyStarted, @Nullable Object value, @Nullable Throwable thrown) {
             OperationInterceptor interceptor = call.interceptor;
             Result bodyResult = new Result(value, thrown);
-            Result end = interceptor == null ? bodyResult : interceptor.afterBody(bodyResult);
-            return offloadIfCallerReleased(report((now, effects) ->
-                    lifecycle.onBodyExited(call, attempt, bodyStarted, end.value(), end.failure(), now, effects)));
+            Result effectiveResult = interceptor == null ? bodyResult : interceptor.afterBody(bodyResult);
+            return offloadIfCallerReleased(report((now, effects) -> lifecycle.onBodyExited(
+                    call, attempt, bodyStarted, effectiveResult.value(), effectiveResult.failure(), now, effects)));
         }
 
         /**
@@ -238,7 +238,7 @@ final class CallRunner {
          */
         private @Nullable Step pause(Step.Pause pause) {
             AtomicBoolean hasElapsed = new AtomicBoolean();
-            Scheduler.Scheduled end = scheduler.at(
+            Scheduler.Scheduled timer = scheduler.at(
                     pause.until(),
                     () -> stepLock.runLocked(() -> {
                         hasElapsed.set(true);
@@ -247,7 +247,7 @@ final class CallRunner {
                     }));
             stepLock.awaitUninterruptibly(
                     () -> hasElapsed.get() || pause.endsEarly() && call.cancellation != null || call.report != null);
-            end.cancel();
+            timer.cancel();
             return report((now, effects) -> lifecycle.onPauseElapsed(call, now, effects));
         }
 

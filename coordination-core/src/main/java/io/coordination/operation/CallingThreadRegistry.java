@@ -89,7 +89,7 @@ final class CallingThreadRegistry {
     boolean recordWait(Turn turn) {
         TransactionalCaller caller = callers.get();
         if (caller != null) {
-            stepLock.runLocked(() -> caller.awaits = turn);
+            stepLock.runLocked(() -> caller.awaitedOperation = turn);
         }
         return caller != null;
     }

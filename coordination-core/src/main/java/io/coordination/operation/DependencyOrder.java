@@ -71,27 +71,27 @@ final class DependencyOrder {
     private static List<Integer> sort(List<Node> nodes) {
         Map<String, List<Integer>> dependents = new HashMap<>();
         nodes.forEach(node -> dependents.put(node.id(), new ArrayList<>(0)));
-        int[] missing = new int[nodes.size()];
+        int[] unmetCounts = new int[nodes.size()];
         PriorityQueue<Integer> ready = new PriorityQueue<>();
-        for (int i = 0; i < missing.length; i++) {
+        for (int i = 0; i < unmetCounts.length; i++) {
             for (Dependency dependency : nodes.get(i).dependencies()) {
                 List<Integer> waiting = dependents.get(dependency.id());
                 if (waiting != null) {
                     waiting.add(i);
-                    missing[i]++;
+                    unmetCounts[i]++;
                 }
             }
-            if (missing[i] == 0) {
+            if (unmetCounts[i] == 0) {
                 ready.add(i);
             }
         }
-        List<Integer> ordered = new ArrayList<>(missing.length);
+        List<Integer> ordered = new ArrayList<>(unmetCounts.length);
         while (!ready.isEmpty()) {
             int next = ready.remove();
             ordered.add(next);
             for (int dependent :
                     Objects.requireNonNull(dependents.get(nodes.get(next).id()))) {
-                if (--missing[dependent] == 0) {
+                if (--unmetCounts[dependent] == 0) {
                     ready.add(dependent);
                 }
             }

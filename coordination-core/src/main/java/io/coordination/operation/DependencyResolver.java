@@ -15,20 +15,20 @@ record DependencyResolver(OperationRegistry registry) {
      * Called when the caller has been notified that a running operation failed. Dependents that only require its
      * completion keep waiting.
      */
-    void onFailure(Turn turn, Completion ending) {
+    void onFailure(Turn turn, Completion completion) {
         turn.failed = true;
         List<Turn.DependencyEdge> edges = turn.takeDependents();
         List<Turn.DependencyEdge> remainingEdges = new ArrayList<>(edges);
         remainingEdges.removeIf(Turn.DependencyEdge::needsSuccess);
         turn.dependents = remainingEdges;
         turn.finishedDependentCount = 0;
-        edges.stream().filter(Turn.DependencyEdge::needsSuccess).forEach(edge -> skip(edge, turn, ending));
+        edges.stream().filter(Turn.DependencyEdge::needsSuccess).forEach(edge -> skip(edge, turn, completion));
     }
 
-    void onFinished(Turn turn, Completion ending) {
+    void onFinished(Turn turn, Completion completion) {
         for (Turn.DependencyEdge edge : turn.takeDependents()) {
-            if (edge.needsSuccess() && !ending.isSuccess()) {
-                skip(edge, turn, ending);
+            if (edge.needsSuccess() && !completion.isSuccess()) {
+                skip(edge, turn, completion);
             } else {
                 markDependencyMet(edge.waiting());
             }
@@ -41,8 +41,8 @@ record DependencyResolver(OperationRegistry registry) {
         }
     }
 
-    private void skip(Turn.DependencyEdge edge, Turn cause, Completion ending) {
-        skip(new SkipCause(edge.waiting(), null, cause.id, ending));
+    private void skip(Turn.DependencyEdge edge, Turn cause, Completion completion) {
+        skip(new SkipCause(edge.waiting(), null, cause.id, completion));
     }
 
     /**

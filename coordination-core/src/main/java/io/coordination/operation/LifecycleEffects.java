@@ -13,7 +13,7 @@ interface LifecycleEffects {
     void onStarted(Turn turn, Moment now);
 
     /** Notifies the caller of the outcome. */
-    void notifyCaller(Turn turn, Completion ending, @Nullable Object result);
+    void notifyCaller(Turn turn, Completion completion, @Nullable Object result);
 
     void stop(Turn turn, Throwable reason);
 

@@ -53,13 +53,13 @@ record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, Tu
      * Whether the reason for a wait has disappeared since the last step, in which case no signal would end the wait.
      */
     private boolean isUnblocked(Wait blocker, OperationCall<?> call, OperationCall<?> outer) {
-        TurnScheduler turns = stepLock.lifecycle.scheduler;
+        TurnScheduler scheduler = stepLock.lifecycle.scheduler;
         if (blocker instanceof Wait.OnKey onKey) {
-            Turn holder = turns.registry.queue.holder(onKey.key());
+            Turn holder = scheduler.registry.queue.holder(onKey.key());
             return holder == null || holder == outer.root;
         }
         Turn turn = ((Wait.OnTurn) blocker).turn();
-        return turns.findUnmetDependency(call, outer) != turn
+        return scheduler.findUnmetDependency(call, outer) != turn
                 && (call.key == null || outer.findConcurrentWithKey(call.key) != turn);
     }
 

@@ -16,7 +16,7 @@ final class ObserverQueue {
 
     private final List<OperationObserver> observers;
     private final EffectQueue queue = new EffectQueue();
-    private volatile boolean isUsed;
+    private volatile boolean hasQueuedTasks;
 
     ObserverQueue(List<OperationObserver> observers) {
         this.observers = List.copyOf(observers);
@@ -31,12 +31,12 @@ final class ObserverQueue {
 
     void addTask(Runnable task) {
         queue.add(task);
-        isUsed = true;
+        hasQueuedTasks = true;
     }
 
     /** Dispatches all queued events. Must be called without holding the executor's lock. */
     void dispatch() {
-        if (isUsed) {
+        if (hasQueuedTasks) {
             queue.run();
         }
     }

@@ -217,8 +217,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public String attemptId() {
-        OperationInterceptor local = interceptor;
-        return local == null || operation.interceptor() == null ? id() : local.attemptId();
+        OperationInterceptor currentInterceptor = interceptor;
+        return currentInterceptor == null || operation.interceptor() == null ? id() : currentInterceptor.attemptId();
     }
 
     @Override
@@ -268,8 +268,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public Optional<Lease> lease() {
-        CallLease local = nearestLease();
-        return local == null ? Optional.empty() : Optional.ofNullable(local.heldLease());
+        CallLease nearest = nearestLease();
+        return nearest == null ? Optional.empty() : Optional.ofNullable(nearest.heldLease());
     }
 
     @Override
@@ -353,19 +353,19 @@ final class OperationCall<T extends @Nullable Object> extends Turn
      * transferred to the outer operation. Must be called under the executor's lock.
      */
     List<CallLease> takeLeases() {
-        List<CallLease> local = retainedLeases;
+        List<CallLease> toRelease = retainedLeases;
         retainedLeases = List.of();
         OperationCall<?> parent =
                 requireRun().outcome() == OperationOutcome.SUCCEEDED ? (OperationCall<?>) outer : null;
         if (parent != null) {
-            local.forEach(parent::retain);
-            local = List.of();
+            toRelease.forEach(parent::retain);
+            toRelease = List.of();
         }
         if (parent != null && lease != null && operation.rollback() != null) {
             parent.retain(lease);
-            return local;
+            return toRelease;
         }
-        return lease == null ? local : addTo(local, lease);
+        return lease == null ? toRelease : addTo(toRelease, lease);
     }
 
     /** Returns the lease of this operation or of the nearest enclosing one, or null if there is none. */

@@ -32,9 +32,9 @@ final class OperationLifecycle {
      * Starts an operation in the execution slot of another one, unless it must first wait for a dependency or a key.
      */
     Admission startNested(Turn turn, Turn outer, Moment now, LifecycleEffects effects) {
-        Turn other = scheduler.registry.find(turn.id);
-        if (other != null && turn.replacesDuplicate() && other.isPending()) {
-            scheduler.endUnstarted(other, TurnScheduler.createReplacementEnding(other, now.nanos()));
+        Turn duplicate = scheduler.registry.find(turn.id);
+        if (duplicate != null && turn.replacesDuplicate() && duplicate.isPending()) {
+            scheduler.endUnstarted(duplicate, TurnScheduler.createReplacedCompletion(duplicate, now.nanos()));
         }
         Admission.Refused refused = scheduler.validateNested(turn, outer, now.nanos());
         if (refused != null) {
@@ -44,11 +44,11 @@ final class OperationLifecycle {
         if (unmetDependency != null) {
             return new Admission.Blocked(new Wait.OnTurn(unmetDependency));
         }
-        SkipCause skipped = scheduler.findNestedSkipCause(turn, now.nanos());
-        if (skipped != null) {
+        SkipCause skipCause = scheduler.findNestedSkipCause(turn, now.nanos());
+        if (skipCause != null) {
             turn.outer = outer;
             turn.state = Turn.State.FINISHED;
-            settle(turn, new Completion(OperationOutcome.SKIPPED, skipped.toException(), now.nanos()), now, effects);
+            settle(turn, new Completion(OperationOutcome.SKIPPED, skipCause.toException(), now.nanos()), now, effects);
             return new Admission.Accepted();
         }
         Wait keyWait = turn.key == null ? null : scheduler.tryAcquireKey(turn.key, outer);
@@ -153,7 +153,7 @@ final class OperationLifecycle {
         if (run.awaitsTransaction() && !turn.awaitsTransaction) {
             notifyCaller(turn, now, effects);
             effects.onAwaitingTransaction(turn);
-            scheduler.awaitTransaction(turn, run.createEnding(now.nanos()));
+            scheduler.awaitTransaction(turn, run.createCompletion(now.nanos()));
             stallDetector.recordProgress(now.nanos());
         }
         effects.wakeAt(run.wakeAt());
@@ -267,10 +267,10 @@ final class OperationLifecycle {
         if (!run.markCallerNotified()) {
             return;
         }
-        Completion ending = run.createEnding(now.nanos());
-        effects.notifyCaller(turn, ending, run.result);
-        if (!ending.isSuccess()) {
-            scheduler.onFailure(turn, ending);
+        Completion completion = run.createCompletion(now.nanos());
+        effects.notifyCaller(turn, completion, run.result);
+        if (!completion.isSuccess()) {
+            scheduler.onFailure(turn, completion);
         }
     }
 
@@ -291,16 +291,16 @@ final class OperationLifecycle {
         OperationRun run = turn.requireRun();
         runningOperations.remove(turn);
         run.markCallerNotified();
-        Completion ending = run.createEnding(now.nanos());
-        settle(turn, ending, now, effects);
+        Completion completion = run.createCompletion(now.nanos());
+        settle(turn, completion, now, effects);
         if (turn.outer != null) {
             endNested(turn, run, turn.outer);
         }
-        if (ending.isSuccess() && !run.hasSucceeded()) {
-            ending = ending.asFailure();
-            scheduler.registry.retainOutcome(turn, ending);
+        if (completion.isSuccess() && !run.hasSucceeded()) {
+            completion = completion.asFailure();
+            scheduler.registry.retainOutcome(turn, completion);
         }
-        scheduler.finish(turn, ending);
+        scheduler.finish(turn, completion);
         stallDetector.recordProgress(now.nanos());
     }
 
@@ -312,8 +312,8 @@ final class OperationLifecycle {
         }
     }
 
-    private static void settle(Turn turn, Completion ending, Moment now, LifecycleEffects effects) {
-        OperationReport report = OperationReports.of(turn, ending, now);
+    private static void settle(Turn turn, Completion completion, Moment now, LifecycleEffects effects) {
+        OperationReport report = OperationReports.of(turn, completion, now);
         turn.report = report;
         effects.onSettled(turn, report);
     }

@@ -29,7 +29,7 @@ final class OperationRegistry {
 
     final TurnRules rules;
     final TurnQueue queue;
-    final FinishedIdCache endedIds;
+    final FinishedIdCache finishedIds;
     /** Operations that ended in the current step without having started. {@link OperationLifecycle#endStep} settles them. */
     final Queue<DroppedOperation> dropped = new ArrayDeque<>();
 
@@ -45,7 +45,7 @@ final class OperationRegistry {
     OperationRegistry(TurnRules rules) {
         this.rules = rules;
         this.queue = new TurnQueue(rules::compare);
-        this.endedIds = new FinishedIdCache(rules.maxRetainedIds(), rules.retentionNanos());
+        this.finishedIds = new FinishedIdCache(rules.maxRetainedIds(), rules.retentionNanos());
     }
 
     /** Returns the unfinished operation with the given id, or null if there is none. */
@@ -84,7 +84,7 @@ final class OperationRegistry {
     /** Retains the outcome of a finished operation if its id was exposed, because later operations may depend on it. */
     void retainOutcome(Turn turn, Completion ending) {
         if (turn.isIdKnown) {
-            endedIds.add(turn.id, ending.outcome(), ending.endedAt());
+            finishedIds.add(turn.id, ending.outcome(), ending.endedAt());
         }
     }
 

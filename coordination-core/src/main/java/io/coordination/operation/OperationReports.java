@@ -17,19 +17,19 @@ final class OperationReports {
 
     private OperationReports() {}
 
-    static OperationReport of(Turn turn, Completion ending, Moment now) {
+    static OperationReport of(Turn turn, Completion completion, Moment now) {
         OperationRun run = turn.run;
         BodyOutcome body = run == null ? BodyOutcome.NOT_STARTED : run.body;
         return new OperationReport(
                 turn.id,
                 turn.operation.name(),
                 turn.options.priority(),
-                ending.outcome(),
+                completion.outcome(),
                 body,
                 run == null || body == BodyOutcome.NOT_STARTED ? 0 : run.attempt,
                 waitTimeOf(turn, now),
                 run == null ? Duration.ZERO : run.ran(),
-                ending.failure(),
+                completion.failure(),
                 run == null ? List.of() : run.rollbackStack.reports,
                 turn.outer == null ? null : turn.outer.id,
                 toInstant(now.micros()));
@@ -88,7 +88,7 @@ final class OperationReports {
                 abandoned.size(),
                 scheduler.isQueueBlockedBy(abandoned),
                 Math.max(0, scheduler.registry.rules.capacity() - scheduler.registry.unstartedCount()),
-                scheduler.registry.endedIds.size());
+                scheduler.registry.finishedIds.size());
     }
 
     /** Returns the time from submission until the operation started, or until now if it has not started. */

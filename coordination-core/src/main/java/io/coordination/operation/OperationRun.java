@@ -406,7 +406,7 @@ final class OperationRun {
         return outcome;
     }
 
-    Completion createEnding(long now) {
+    Completion createCompletion(long now) {
         return new Completion(Objects.requireNonNull(outcome()), failure, now);
     }
 

@@ -70,8 +70,8 @@ final class RollbackStack {
     long recordAttemptAndGetBackoff(@Nullable Throwable thrown, boolean wasRun, long now) {
         runCount += wasRun ? 1 : 0;
         long backoff = options().backoffNanos(attempt);
-        boolean retry = thrown != null && attempt < options().rollbackAttempts() && now + backoff < deadline;
-        return retry ? backoff : -1;
+        boolean shouldRetry = thrown != null && attempt < options().rollbackAttempts() && now + backoff < deadline;
+        return shouldRetry ? backoff : -1;
     }
 
     void end(@Nullable Throwable thrown, long now) {
@@ -79,7 +79,8 @@ final class RollbackStack {
         if (interceptor == null ? turn().operation.rollback() != null : interceptor.hasRollback()) {
             // For an intercepted operation, the journal retries the rollback and decides whether that is allowed
             boolean mayRetry = thrown != null && !isDurable();
-            reports = Turn.addTo(reports, createReport(runCount, isStopped, thrown, mayRetry ? retry() : null, now));
+            reports = Turn.addTo(
+                    reports, createReport(runCount, isStopped, thrown, mayRetry ? createRetryOperation() : null, now));
         }
     }
 
@@ -111,7 +112,7 @@ final class RollbackStack {
     }
 
     @SuppressWarnings("try") // the scope is not referenced, only closed
-    private Operation<?> retry() {
+    private Operation<?> createRetryOperation() {
         Turn turn = turn();
         Rollback rollback = Objects.requireNonNull(turn.operation.rollback());
         RollbackContext context = Objects.requireNonNull(lastAttempt).context();

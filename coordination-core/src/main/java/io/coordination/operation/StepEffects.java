@@ -66,11 +66,11 @@ final class StepEffects implements LifecycleEffects {
     }
 
     @Override
-    public void notifyCaller(Turn turn, Completion ending, @Nullable Object result) {
+    public void notifyCaller(Turn turn, Completion completion, @Nullable Object result) {
         effects = Turn.addTo(
                 effects,
                 () -> completeStages(
-                        ((OperationCall<?>) turn).completeResult(ending.outcome(), result, ending.failure())));
+                        ((OperationCall<?>) turn).completeResult(completion.outcome(), result, completion.failure())));
         targets.signalProgress.run();
     }
 
@@ -152,7 +152,7 @@ final class StepEffects implements LifecycleEffects {
     public void onAwaitingTransaction(Turn turn) {
         log.debug("{} is waiting for the transaction of its caller", turn);
         if (turn.caller != null) {
-            turn.caller.awaits(turn);
+            turn.caller.markAwaitingTransaction(turn);
         }
         targets.signalProgress.run();
     }
@@ -219,8 +219,8 @@ final class StepEffects implements LifecycleEffects {
         targets.alarm.ringNoLaterThan(nanos);
     }
 
-    void completeShutdown(CompletableFuture<@Nullable Void> ended) {
-        callbacks = Turn.addTo(callbacks, () -> ended.complete(null));
+    void completeShutdown(CompletableFuture<@Nullable Void> shutdownFuture) {
+        callbacks = Turn.addTo(callbacks, () -> shutdownFuture.complete(null));
     }
 
     /**

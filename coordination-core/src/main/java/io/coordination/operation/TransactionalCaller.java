@@ -17,7 +17,7 @@ final class TransactionalCaller {
 
     /** The operation that the thread most recently waited for, or inside which it most recently waited. */
     @Nullable
-    Turn awaits;
+    Turn awaitedOperation;
 
     private final Set<Turn> runningOperations = new HashSet<>();
 
@@ -30,7 +30,7 @@ final class TransactionalCaller {
     }
 
     /** Records that the body has returned and the operation is waiting for its transaction to complete. */
-    void awaits(Turn turn) {
+    void markAwaitingTransaction(Turn turn) {
         String key = turn.operation.key();
         if (runningOperations.remove(turn) && key != null) {
             heldKeyCounts.merge(key, 1, Integer::sum);

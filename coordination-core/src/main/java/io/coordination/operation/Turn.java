@@ -236,7 +236,7 @@ class Turn {
      * on that thread share its key.
      */
     boolean isAwaitingTransactionOf(Turn blocked) {
-        return awaitsTransaction && caller != null && caller.awaits == blocked;
+        return awaitsTransaction && caller != null && caller.awaitedOperation == blocked;
     }
 
     /**

@@ -34,7 +34,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     private final Scheduler scheduler;
     private final boolean ownsScheduler;
     private final OperationLifecycle lifecycle;
-    private final ShutdownState shutDown;
+    private final ShutdownState shutdown;
     private final StepLock stepLock;
     private final CallingThreadRegistry threads;
     private final CallRunner runner;
@@ -59,7 +59,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
                 callbacks,
                 this::runOnWorker);
         lifecycle = stepLock.lifecycle;
-        shutDown = stepLock.shutdown;
+        shutdown = stepLock.shutdown;
         threads = new CallingThreadRegistry(stepLock);
         runner = new CallRunner(
                 stepLock, threads, scheduler, Objects.requireNonNullElse(builder.workers, onDemandExecutor));
@@ -214,23 +214,23 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     @Override
     public CompletableFuture<@Nullable Void> shutDown() {
         return stepLock.runStep((now, effects) -> {
-            shutDown.rejectsSubmissions = true;
+            shutdown.rejectsSubmissions = true;
             return finish(now, effects);
         });
     }
 
     private CompletableFuture<@Nullable Void> finish(Moment now, StepEffects effects) {
-        if (!shutDown.isInProgress) {
+        if (!shutdown.isInProgress) {
             log.debug("{} is shutting down", name);
         }
-        shutDown.begin(now.nanos());
+        shutdown.begin(now.nanos());
         if (!runsQueuedAtShutdown) {
             lifecycle.cancelQueued("the executor " + name + " is shutting down", true, now, effects);
         }
         abandonExiting(now, effects);
-        effects.wakeAt(shutDown.nextCheck(now.nanos()));
+        effects.wakeAt(shutdown.nextCheck(now.nanos()));
         stepLock.recordProgress();
-        return shutDown.completion;
+        return shutdown.completion;
     }
 
     /**
@@ -248,8 +248,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     @Override
     public void close() {
         stepLock.runStep((now, effects) -> {
-            shutDown.rejectsSubmissions = true;
-            shutDown.begin(now.nanos());
+            shutdown.rejectsSubmissions = true;
+            shutdown.begin(now.nanos());
             abandonExiting(now, effects);
             lifecycle.cancelAll("the executor " + name + " is closed", now, effects);
             stepLock.recordProgress();
@@ -294,13 +294,13 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     private long tick(Moment now, StepEffects effects) {
         lifecycle.expire(now);
-        if (shutDown.isInProgress) {
+        if (shutdown.isInProgress) {
             abandonExiting(now, effects);
         }
-        if (shutDown.isDue(now.nanos())) {
+        if (shutdown.isDue(now.nanos())) {
             lifecycle.cancelAll("the shutdown timeout of " + name + " has expired", now, effects);
         }
-        long next = Math.min(lifecycle.tick(now, effects), shutDown.nextCheck(now.nanos()));
+        long next = Math.min(lifecycle.tick(now, effects), shutdown.nextCheck(now.nanos()));
         for (Turn turn : lifecycle.runningOperations()) {
             UntrackedWaitDetector waitDetector = ((OperationCall<?>) turn).untrackedWaitDetector;
             next = waitDetector == null ? next : Math.min(next, waitDetector.check(now.nanos()));

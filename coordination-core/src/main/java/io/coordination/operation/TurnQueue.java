@@ -148,7 +148,7 @@ final class TurnQueue {
         return sizes[priority.level];
     }
 
-    int keys() {
+    int keyCount() {
         return byKey.size();
     }
 

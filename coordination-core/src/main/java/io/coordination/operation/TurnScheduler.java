@@ -25,7 +25,7 @@ final class TurnScheduler {
     final OperationRegistry registry;
     private final TurnRules rules;
     private final TurnQueue queue;
-    private final DependencyResolver dependents;
+    private final DependencyResolver dependencyResolver;
     private final QueueCapacity capacity;
 
     private int occupiedSlots;
@@ -35,8 +35,8 @@ final class TurnScheduler {
         this.rules = rules;
         registry = new OperationRegistry(rules);
         queue = registry.queue;
-        dependents = new DependencyResolver(registry);
-        capacity = new QueueCapacity(registry, dependents);
+        dependencyResolver = new DependencyResolver(registry);
+        capacity = new QueueCapacity(registry, dependencyResolver);
     }
 
     /** Admits either all of the given operations to the queue or none. */
@@ -90,7 +90,7 @@ final class TurnScheduler {
                     return new Refused(turn, CYCLE, List.of(turn.id, id, turn.id));
                 }
             }
-            if (registry.find(id) == null && !batch.containsKey(id) && registry.endedIds.outcome(id, now) == null) {
+            if (registry.find(id) == null && !batch.containsKey(id) && registry.finishedIds.outcome(id, now) == null) {
                 return new Refused(turn, UNKNOWN_DEPENDENCY, List.of(turn.id, id));
             }
         }
@@ -109,13 +109,13 @@ final class TurnScheduler {
     private void register(Turn turn, long now) {
         Turn other = registry.find(turn.id);
         if (other != null) {
-            registry.drop(other, createReplacementEnding(other, now));
-            dependents.onFinished(other, new Completion(OperationOutcome.CANCELLED, null, now));
+            registry.drop(other, createReplacedCompletion(other, now));
+            dependencyResolver.onFinished(other, new Completion(OperationOutcome.CANCELLED, null, now));
         }
         registry.register(turn);
     }
 
-    static Completion createReplacementEnding(Turn turn, long now) {
+    static Completion createReplacedCompletion(Turn turn, long now) {
         Throwable cause =
                 new OperationCancelledException(turn, "it was replaced by another operation with the same id");
         return new Completion(OperationOutcome.CANCELLED, cause, now);
@@ -125,7 +125,7 @@ final class TurnScheduler {
         for (Dependency dependency : turn.operation.dependencies()) {
             SkipCause skipCause = findSkipCause(dependency, turn, now);
             if (skipCause != null) {
-                dependents.skip(skipCause);
+                dependencyResolver.skip(skipCause);
                 return;
             }
             Turn other = registry.find(dependency.id());
@@ -149,13 +149,13 @@ final class TurnScheduler {
      */
     private @Nullable SkipCause findSkipCause(Dependency dependency, Turn turn, long now) {
         Turn other = registry.find(dependency.id());
-        OperationOutcome outcome = other == null ? registry.endedIds.outcome(dependency.id(), now) : null;
+        OperationOutcome outcome = other == null ? registry.finishedIds.outcome(dependency.id(), now) : null;
         boolean maySucceed = other == null ? outcome == OperationOutcome.SUCCEEDED : !other.failed;
         if (maySucceed || !needsSuccess(dependency)) {
             return null;
         }
-        Completion ending = new Completion(outcome == null ? OperationOutcome.FAILED : outcome, null, now);
-        return new SkipCause(turn, null, dependency.id(), ending);
+        Completion completion = new Completion(outcome == null ? OperationOutcome.FAILED : outcome, null, now);
+        return new SkipCause(turn, null, dependency.id(), completion);
     }
 
     /**
@@ -284,34 +284,34 @@ final class TurnScheduler {
         return null;
     }
 
-    void endUnstarted(Turn turn, Completion ending) {
-        registry.drop(turn, ending);
-        dependents.onFinished(turn, ending);
+    void endUnstarted(Turn turn, Completion completion) {
+        registry.drop(turn, completion);
+        dependencyResolver.onFinished(turn, completion);
     }
 
     /**
      * Called when a failure has been reported to the caller. Skips the dependents that require the operation to
      * succeed.
      */
-    void onFailure(Turn turn, Completion ending) {
-        dependents.onFailure(turn, ending);
+    void onFailure(Turn turn, Completion completion) {
+        dependencyResolver.onFailure(turn, completion);
     }
 
     /**
      * Called when the caller has been notified but its transaction is still open. Releases the execution slot and the
      * id, but not the keys. Dependents proceed, because they may belong to the same transaction.
      */
-    void awaitTransaction(Turn turn, Completion ending) {
+    void awaitTransaction(Turn turn, Completion completion) {
         turn.awaitsTransaction = true;
-        if (tryAdopt(turn, ending)) {
+        if (tryAdopt(turn, completion)) {
             return;
         }
         releaseSlot(turn);
         List<Turn> finishedTurns = new ArrayList<>(turn.adopted == null ? List.of() : turn.adopted);
         finishedTurns.add(turn);
         for (Turn finished : finishedTurns) {
-            registry.unregister(finished, ending);
-            dependents.onFinished(finished, ending);
+            registry.unregister(finished, completion);
+            dependencyResolver.onFinished(finished, completion);
         }
     }
 
@@ -320,8 +320,8 @@ final class TurnScheduler {
      * or did not succeed. The nested operation may still be rolled back, so outside dependents must wait until the
      * outermost operation finishes.
      */
-    private boolean tryAdopt(Turn turn, Completion ending) {
-        if (turn.outer == null || !ending.isSuccess()) {
+    private boolean tryAdopt(Turn turn, Completion completion) {
+        if (turn.outer == null || !completion.isSuccess()) {
             return false;
         }
         if (registry.find(turn.id) == turn) {
@@ -332,44 +332,44 @@ final class TurnScheduler {
     }
 
     /** Finishes an operation and releases its execution slot. */
-    void finish(Turn turn, Completion ending) {
+    void finish(Turn turn, Completion completion) {
         if (turn.state == Turn.State.FINISHED) {
             return;
         }
         turn.leave();
-        if (tryAdopt(turn, ending)) {
+        if (tryAdopt(turn, completion)) {
             return;
         }
         if (turn.outer != null && turn.outermostOperation().adopted != null) {
             // Success was reported to the caller, but its transaction was then rolled back.
             turn.outermostOperation().adopted.remove(turn);
         }
-        end(turn, ending);
+        end(turn, completion);
         if (turn.adopted != null) {
-            turn.adopted.forEach(nested -> end(nested, ending.isSuccess() ? ending : ending.asFailure()));
+            turn.adopted.forEach(nested -> end(nested, completion.isSuccess() ? completion : completion.asFailure()));
             turn.adopted = null;
         }
     }
 
     /** Frees the id of a successful nested operation that has been rolled back. */
-    void onRolledBack(Turn nested, Completion ending) {
+    void onRolledBack(Turn nested, Completion completion) {
         Turn outermost = nested.outermostOperation();
         if (outermost.adopted != null && outermost.adopted.remove(nested)) {
-            end(nested, ending);
-            registry.retainOutcome(nested, ending);
+            end(nested, completion);
+            registry.retainOutcome(nested, completion);
         }
     }
 
-    private void end(Turn turn, Completion ending) {
+    private void end(Turn turn, Completion completion) {
         turn.state = Turn.State.FINISHED;
-        registry.unregister(turn, ending);
+        registry.unregister(turn, completion);
         if (turn.root == turn) {
             releaseSlot(turn);
             releaseKeys(turn);
         } else if (turn.acquiredKey && turn.key != null) {
             queue.release(turn.key, turn.root);
         }
-        dependents.onFinished(turn, ending);
+        dependencyResolver.onFinished(turn, completion);
     }
 
     void releaseSlot(Turn turn) {

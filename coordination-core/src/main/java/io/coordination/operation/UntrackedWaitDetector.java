@@ -27,13 +27,13 @@ final class UntrackedWaitDetector {
     private static final long MIN_INTERVAL_NANOS = 1_000_000;
 
     private final OperationCall<?> call;
-    private final long maxInterval;
+    private final long maxIntervalNanos;
     private List<OperationCall<?>> submitted = List.of();
     private long nextCheckAt = Alarm.NEVER;
 
     UntrackedWaitDetector(OperationCall<?> call, Duration maxInterval) {
         this.call = call;
-        this.maxInterval = maxInterval.toNanos();
+        this.maxIntervalNanos = maxInterval.toNanos();
     }
 
     /** Adds operations to watch. Returns the time of the next check. */
@@ -51,7 +51,7 @@ final class UntrackedWaitDetector {
     /** Schedules the check after half of the body's remaining time, so that the warning comes before the timeout. */
     private long computeNextCheck(long now) {
         long deadline = call.requireRun().bodyDeadline;
-        long interval = deadline == Alarm.NEVER ? maxInterval : Math.min(maxInterval, (deadline - now) / 2);
+        long interval = deadline == Alarm.NEVER ? maxIntervalNanos : Math.min(maxIntervalNanos, (deadline - now) / 2);
         return interval < MIN_INTERVAL_NANOS ? Alarm.NEVER : now + interval;
     }
 
@@ -59,7 +59,7 @@ final class UntrackedWaitDetector {
     long check(long now) {
         if (now >= nextCheckAt) {
             submitted.removeIf(other -> !other.isPending());
-            OperationCall<?> awaitedOperation = awaitedOperation();
+            OperationCall<?> awaitedOperation = findAwaitedOperation();
             if (awaitedOperation != null) {
                 warn(awaitedOperation);
             }
@@ -72,7 +72,7 @@ final class UntrackedWaitDetector {
      * Returns the first submitted operation with dependent stages if the body's thread is waiting without lending its
      * execution slot, otherwise null.
      */
-    private @Nullable OperationCall<?> awaitedOperation() {
+    private @Nullable OperationCall<?> findAwaitedOperation() {
         RunningBody body = call.runningBody;
         boolean isWaitingUntracked =
                 call.requireRun().isBodyRunning() && call.waits.isEmpty() && body != null && body.isIdle();

@@ -46,7 +46,7 @@ final class WaitGraph {
                 }
                 case STARTED -> {
                     turn.waits.forEach(next -> visit(findAwaitedOperation(next), turn));
-                    visit(turn.caller == null ? null : turn.caller.awaits, turn);
+                    visit(turn.caller == null ? null : turn.caller.awaitedOperation, turn);
                 }
                 case FINISHED -> {}
             }

@@ -49,9 +49,9 @@ final class Ceiling {
         return stored;
     }
 
-    void ensureAbove(long base) {
-        if (stored != UNBOUNDED && base > stored - headroom / 2 && base > requested - headroom / 2) {
-            requested = base + headroom;
+    void ensureAbove(long tokenBase) {
+        if (stored != UNBOUNDED && tokenBase > stored - headroom / 2 && tokenBase > requested - headroom / 2) {
+            requested = tokenBase + headroom;
             writer.accept(requested);
         }
     }

@@ -143,7 +143,7 @@ final class Claim {
 
     void onQueued(Vote vote, Queued response, Moment now) {
         if (response.echo().nanos() > lastReleaseStamp && !isHeld()) {
-            vote.queued(response, now);
+            vote.onQueued(response, now);
             replies.decide(now);
         }
     }
@@ -158,11 +158,11 @@ final class Claim {
         }
     }
 
-    void onWanted(Vote vote, Wanted wantedMessage, Moment now) {
+    void onWanted(Vote vote, Wanted wanted, Moment now) {
         if (isHeld()) {
             vote.hasOtherWaiters = true;
             requests.wakeUpListener.accept(resource);
-        } else if (wantedMessage.head().compareTo(ticket) < 0) {
+        } else if (wanted.head().compareTo(ticket) < 0) {
             yieldTo(vote, now);
         }
     }
@@ -208,10 +208,10 @@ final class Claim {
      * its voter must not have restarted since.
      */
     boolean isValidGrant(Vote vote) {
-        Moment echo = vote.echo;
-        return echo != null
-                && echo.nanos() > lastReleaseStamp
-                && echo.nanos() >= vote.yieldedAt
+        Moment requestStamp = vote.echo;
+        return requestStamp != null
+                && requestStamp.nanos() > lastReleaseStamp
+                && requestStamp.nanos() >= vote.yieldedAt
                 && vote.incarnation >= requests.context.knownIncarnations().of(vote.voter);
     }
 
@@ -255,7 +255,7 @@ final class Claim {
     void yieldTo(Vote vote, Moment now) {
         Moment stamp = requests.nextStamp(now);
         vote.onYielded(stamp);
-        requests.send(vote.voter, sendRequest(stamp, true));
+        requests.send(vote.voter, createAsk(stamp, true));
     }
 
     private void evaluateVotes(Moment now) {
@@ -286,9 +286,9 @@ final class Claim {
      * only grants with its token base count.
      */
     private @Nullable Moment quorumStamp(@Nullable Vote candidate) {
-        List<Moment> echoes = votes.grantStamps(
+        List<Moment> requestStamps = votes.grantStamps(
                 vote -> isValidGrant(vote) && (candidate == null || candidate.tokenBase == vote.tokenBase));
-        return echoes.size() >= quorum() ? echoes.get(quorum() - 1) : null;
+        return requestStamps.size() >= quorum() ? requestStamps.get(quorum() - 1) : null;
     }
 
     private void extendValidity(Moment from) {
@@ -324,7 +324,7 @@ final class Claim {
             Moment stamp = requests.nextStamp(now);
             for (Vote vote : votes) {
                 if (recipients.test(vote)) {
-                    requests.send(vote.voter, sendRequest(stamp, false));
+                    requests.send(vote.voter, createAsk(stamp, false));
                 }
             }
         }
@@ -337,7 +337,7 @@ final class Claim {
         return isHeld() || votes.count(vote -> vote.answered) < votes.size() || votes.count(this::isValidGrant) > 0;
     }
 
-    private Ask sendRequest(Moment stamp, boolean yield) {
+    private Ask createAsk(Moment stamp, boolean yield) {
         return new Ask(resource, stamp, ticket, tokenBase, Duration.ofNanos(leaseNanos), isHeld(), yield);
     }
 

@@ -28,7 +28,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
     private static final String INCARNATION_FILE = "incarnation";
 
     private final Path directory;
-    private final String node;
+    private final String nodeId;
     private final Executor writer;
     private final FileChannel lockFile;
     private final ReentrantLock writeLock = new ReentrantLock();
@@ -37,20 +37,20 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
     /**
      * Opens the directory, and creates it if it is missing.
      *
-     * @param node the node id; a directory that belongs to another node id is rejected
+     * @param nodeId the node id; a directory that belongs to another node id is rejected
      * @param writer runs the writes to the disk
      * @throws DataDirectoryException if the directory cannot be used, with the reason and the remedy
      */
-    public DataDirectory(Path directory, String node, Executor writer) {
+    public DataDirectory(Path directory, String nodeId, Executor writer) {
         this.directory = directory.toAbsolutePath();
-        this.node = node;
+        this.nodeId = nodeId;
         this.writer = writer;
         this.lockFile = lock();
         try {
             this.stored = read(CEILING_FILE);
-        } catch (RuntimeException unusable) {
+        } catch (RuntimeException failure) {
             close();
-            throw unusable;
+            throw failure;
         }
     }
 
@@ -107,7 +107,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             Files.createDirectories(directory);
             file = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException failure) {
-            throw unusable("it cannot be written: " + failure, failure);
+            throw unusableException("it cannot be written: " + failure, failure);
         }
         try {
             FileLock fileLock = file.tryLock();
@@ -119,10 +119,10 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             closeAfterFailure(file, inThisJvm);
         } catch (IOException failure) {
             closeAfterFailure(file, failure);
-            throw unusable("it cannot be locked: " + failure, failure);
+            throw unusableException("it cannot be locked: " + failure, failure);
         }
         throw new DataDirectoryException(
-                "The data directory " + directory + " is in use by another process of " + node
+                "The data directory " + directory + " is in use by another process of " + nodeId
                         + ". Stop that process, or give this instance its own coordination.node-id and data"
                         + " directory.",
                 null);
@@ -144,18 +144,18 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
         }
         try {
             List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8);
-            if (lines.size() == 2 && lines.get(0).equals(node)) {
+            if (lines.size() == 2 && lines.get(0).equals(nodeId)) {
                 return Long.parseLong(lines.get(1));
             }
             if (lines.size() == 2) {
                 throw new DataDirectoryException(
                         "The data directory " + directory + " belongs to " + lines.get(0) + ", but this instance is "
-                                + node + ". Each instance needs its own directory.",
+                                + nodeId + ". Each instance needs its own directory.",
                         null);
             }
             throw new NumberFormatException(lines.size() + " lines");
         } catch (IOException | NumberFormatException failure) {
-            throw unusable(
+            throw unusableException(
                     file + " does not contain the expected data. If it is damaged, stop the instance for the"
                             + " duration of the longest grant and delete the file; tokens then rely on the wall"
                             + " clock for one start",
@@ -167,7 +167,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
     private void write(String name, long value) {
         Path tempFile = directory.resolve(name + ".new");
         try {
-            Files.writeString(tempFile, node + "\n" + value + "\n");
+            Files.writeString(tempFile, nodeId + "\n" + value + "\n");
             force(tempFile, StandardOpenOption.WRITE);
             Files.move(
                     tempFile,
@@ -180,7 +180,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
                 force(directory, StandardOpenOption.READ);
             }
         } catch (IOException failure) {
-            throw unusable(name + " cannot be stored: " + failure, failure);
+            throw unusableException(name + " cannot be stored: " + failure, failure);
         }
     }
 
@@ -190,7 +190,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
         }
     }
 
-    private DataDirectoryException unusable(String reason, Exception cause) {
+    private DataDirectoryException unusableException(String reason, Exception cause) {
         return new DataDirectoryException(
                 "The data directory " + directory + " cannot be used: " + reason
                         + ". Check its permissions and free space, or remove coordination.peers.data-directory.",

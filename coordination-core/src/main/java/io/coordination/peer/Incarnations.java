@@ -17,9 +17,9 @@ final class Incarnations {
         this.group = group;
     }
 
-    void record(String node, long incarnation) {
-        if (group.isVoter(node) && latestByVoter.getOrDefault(node, Long.MIN_VALUE) < incarnation) {
-            latestByVoter.put(node, incarnation);
+    void record(String nodeId, long incarnation) {
+        if (group.isVoter(nodeId) && latestByVoter.getOrDefault(nodeId, Long.MIN_VALUE) < incarnation) {
+            latestByVoter.put(nodeId, incarnation);
             snapshot = Map.copyOf(latestByVoter);
         }
     }
@@ -31,8 +31,8 @@ final class Incarnations {
         }
     }
 
-    long of(String node) {
-        return latestByVoter.getOrDefault(node, Long.MIN_VALUE);
+    long of(String nodeId) {
+        return latestByVoter.getOrDefault(nodeId, Long.MIN_VALUE);
     }
 
     Map<String, Long> all() {

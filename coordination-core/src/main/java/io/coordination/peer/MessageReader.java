@@ -52,67 +52,70 @@ final class MessageReader extends WireReader {
      *
      * @param kind one of {@link PeerWire#KINDS}
      */
-    PeerMessage message(Class<? extends PeerMessage> kind) throws MalformedMessageException {
+    PeerMessage readMessage(Class<? extends PeerMessage> kind) throws MalformedMessageException {
         if (kind == Ask.class) {
-            return ask();
+            return readAsk();
         } else if (kind == Free.class) {
             return new Free(
-                    resource(),
-                    moment(),
+                    readResource(),
+                    readMoment(),
                     choice(1) == 0
                             ? null
-                            : process(text(ProcessId.LONGEST_NODE_ID), 0).nodeId());
+                            : createProcessId(text(ProcessId.LONGEST_NODE_ID), 0)
+                                    .nodeId());
         } else if (kind == Read.class) {
             return new Read(number(Long.MAX_VALUE));
         } else if (kind == State.class) {
-            return state();
+            return readState();
         } else if (kind == Refused.class) {
             return new Refused(text(MessageWriter.MAX_REASON_LENGTH));
         }
-        Resource resource = resource();
-        Moment echo = moment();
-        Standing standing = standing(echo.micros());
+        Resource resource = readResource();
+        Moment requestTimestamp = readMoment();
+        Standing standing = readStanding(requestTimestamp.micros());
         if (kind == Grant.class) {
-            return new Grant(resource, echo, standing, base(standing.floor()), choice(1) != 0);
+            return new Grant(resource, requestTimestamp, standing, readTokenBase(standing.floor()), choice(1) != 0);
         } else if (kind == Queued.class) {
-            return new Queued(resource, echo, standing, duration(), optionalProcess(), choice(1) != 0);
+            return new Queued(
+                    resource, requestTimestamp, standing, readDuration(), readOptionalProcess(), choice(1) != 0);
         } else if (kind == Wanted.class) {
-            return new Wanted(resource, echo, standing, ticket(echo, null));
+            return new Wanted(resource, requestTimestamp, standing, readTicket(requestTimestamp, null));
         }
-        return new Stale(resource, echo, standing);
+        return new Stale(resource, requestTimestamp, standing);
     }
 
-    private Ask ask() throws MalformedMessageException {
-        Resource resource = resource();
-        Moment stamp = moment();
-        Ticket ticket = new Ticket(near(stamp.micros()), from);
-        long base = base(ticket.micros());
-        Duration lease = duration();
+    private Ask readAsk() throws MalformedMessageException {
+        Resource resource = readResource();
+        Moment timestamp = readMoment();
+        Ticket ticket = new Ticket(near(timestamp.micros()), from);
+        long tokenBase = readTokenBase(ticket.micros());
+        Duration lease = readDuration();
         int flags = choice(3);
-        return new Ask(resource, stamp, ticket, base, lease, (flags & 1) != 0, (flags & 2) != 0);
+        return new Ask(resource, timestamp, ticket, tokenBase, lease, (flags & 1) != 0, (flags & 2) != 0);
     }
 
-    private State state() throws MalformedMessageException {
+    private State readState() throws MalformedMessageException {
         long attempt = number(Long.MAX_VALUE);
-        Standing standing = standing(0);
+        Standing standing = readStanding(0);
         int flags = choice(3);
-        Map<String, Long> coldVector = (flags & 2) == 0 ? null : incarnations();
+        Map<String, Long> coldVector = (flags & 2) == 0 ? null : readIncarnations();
         int parts = (int) number(State.MAX_PARTS);
         int part = (int) number(parts - 1L);
         int count = count(State.MAX_LEASES, State.MIN_LEASE_BYTES);
         List<KnownLease> leases = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            Resource resource = resource();
-            ProcessId owner = optionalProcess();
-            Moment echo = moment();
-            leases.add(new KnownLease(resource, owner, echo, ticket(echo, owner), duration()));
+            Resource resource = readResource();
+            ProcessId owner = readOptionalProcess();
+            Moment requestTimestamp = readMoment();
+            leases.add(new KnownLease(
+                    resource, owner, requestTimestamp, readTicket(requestTimestamp, owner), readDuration()));
         }
         return new State(attempt, standing, (flags & 1) != 0, coldVector, part, parts, List.copyOf(leases));
     }
 
     // ---- values
 
-    private Resource resource() throws MalformedMessageException {
+    private Resource readResource() throws MalformedMessageException {
         String name = text(Resource.LONGEST);
         String key = text(Resource.LONGEST);
         try {
@@ -122,32 +125,33 @@ final class MessageReader extends WireReader {
         }
     }
 
-    private Moment moment() throws MalformedMessageException {
+    private Moment readMoment() throws MalformedMessageException {
         return new Moment(number(Long.MAX_VALUE), signed());
     }
 
-    private Duration duration() throws MalformedMessageException {
+    private Duration readDuration() throws MalformedMessageException {
         return Duration.ofNanos(number(MessageWriter.MAX_DURATION.toNanos()));
     }
 
-    private long base(long reference) throws MalformedMessageException {
-        long base = near(reference);
-        if (base < 0 || base > MessageWriter.MAX_BASE) {
-            throw malformed("the base " + base + " is out of range for a token");
+    private long readTokenBase(long reference) throws MalformedMessageException {
+        long tokenBase = near(reference);
+        if (tokenBase < 0 || tokenBase > MessageWriter.MAX_BASE) {
+            throw malformed("the base " + tokenBase + " is out of range for a token");
         }
-        return base;
+        return tokenBase;
     }
 
-    private Ticket ticket(Moment echo, @Nullable ProcessId previous) throws MalformedMessageException {
-        return new Ticket(near(echo.micros()), process(choice(MessageWriter.SAME_AS_PREVIOUS), previous));
+    private Ticket readTicket(Moment requestTimestamp, @Nullable ProcessId previous) throws MalformedMessageException {
+        return new Ticket(
+                near(requestTimestamp.micros()), readProcess(choice(MessageWriter.SAME_AS_PREVIOUS), previous));
     }
 
-    private @Nullable ProcessId optionalProcess() throws MalformedMessageException {
+    private @Nullable ProcessId readOptionalProcess() throws MalformedMessageException {
         int tag = choice(MessageWriter.FULL_ID);
-        return tag == MessageWriter.NONE ? null : process(tag, null);
+        return tag == MessageWriter.NONE ? null : readProcess(tag, null);
     }
 
-    private ProcessId process(int tag, @Nullable ProcessId previous) throws MalformedMessageException {
+    private ProcessId readProcess(int tag, @Nullable ProcessId previous) throws MalformedMessageException {
         if (tag == MessageWriter.SENDER) {
             return from;
         }
@@ -157,14 +161,14 @@ final class MessageReader extends WireReader {
         if (tag != MessageWriter.FULL_ID) {
             throw malformed("a process is missing");
         }
-        ProcessId process = process(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
+        ProcessId process = createProcessId(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
         if (process.equals(from) || process.equals(previous)) {
             throw malformed("a process id is written in full instead of as a reference");
         }
         return process;
     }
 
-    private ProcessId process(String node, long incarnation) throws MalformedMessageException {
+    private ProcessId createProcessId(String node, long incarnation) throws MalformedMessageException {
         try {
             return new ProcessId(node, incarnation);
         } catch (IllegalArgumentException invalid) {
@@ -172,11 +176,11 @@ final class MessageReader extends WireReader {
         }
     }
 
-    private Map<String, Long> incarnations() throws MalformedMessageException {
+    private Map<String, Long> readIncarnations() throws MalformedMessageException {
         int count = count(PeerGroup.MAX_VOTERS, MIN_INCARNATION_BYTES);
         SortedMap<String, Long> incarnations = new TreeMap<>();
         for (int i = 0; i < count; i++) {
-            String node = process(text(ProcessId.LONGEST_NODE_ID), 0).nodeId();
+            String node = createProcessId(text(ProcessId.LONGEST_NODE_ID), 0).nodeId();
             if (!incarnations.isEmpty() && incarnations.lastKey().compareTo(node) >= 0) {
                 throw malformed("the node ids are not sorted");
             }
@@ -185,7 +189,7 @@ final class MessageReader extends WireReader {
         return Collections.unmodifiableMap(incarnations);
     }
 
-    private Standing standing(long reference) throws MalformedMessageException {
-        return new Standing(incarnations(), base(reference));
+    private Standing readStanding(long reference) throws MalformedMessageException {
+        return new Standing(readIncarnations(), readTokenBase(reference));
     }
 }

@@ -59,88 +59,88 @@ final class MessageWriter extends WireWriter {
         this.from = from;
     }
 
-    void message(PeerMessage message) {
+    void writeMessage(PeerMessage message) {
         if (message instanceof Ask ask) {
-            resource(ask.resource());
-            moment(ask.stamp());
-            ownTicket(ask.ticket(), ask.stamp());
+            writeResource(ask.resource());
+            writeMoment(ask.stamp());
+            writeOwnTicket(ask.ticket(), ask.stamp());
             // Both values were read from the same clock when the acquisition began.
-            base(ask.base(), ask.ticket().micros());
-            duration(ask.lease());
-            flags(ask.held(), ask.yield());
+            writeTokenBase(ask.base(), ask.ticket().micros());
+            writeDuration(ask.lease());
+            writeFlags(ask.held(), ask.yield());
         } else if (message instanceof Free free) {
-            resource(free.resource());
-            moment(free.stamp());
-            flags(free.next() != null, false);
+            writeResource(free.resource());
+            writeMoment(free.stamp());
+            writeFlags(free.next() != null, false);
             if (free.next() != null) {
                 text(free.next(), ProcessId.LONGEST_NODE_ID);
             }
         } else if (message instanceof OfVoter voterResponse) {
-            voterResponse(voterResponse);
+            writeVoterResponse(voterResponse);
         } else if (message instanceof Read read) {
             number(read.attempt(), Long.MAX_VALUE);
         } else if (message instanceof State state) {
-            state(state);
+            writeState(state);
         } else if (message instanceof Refused refused) {
             text(sanitize(refused.reason()), MAX_REASON_LENGTH);
         }
     }
 
-    private void voterResponse(OfVoter voterResponse) {
-        resource(voterResponse.resource());
-        moment(voterResponse.echo());
-        standing(voterResponse.standing(), voterResponse.echo().micros());
+    private void writeVoterResponse(OfVoter voterResponse) {
+        writeResource(voterResponse.resource());
+        writeMoment(voterResponse.echo());
+        writeStanding(voterResponse.standing(), voterResponse.echo().micros());
         if (voterResponse instanceof Grant grant) {
             // The token base usually equals the voter's floor, so it is encoded relative to the floor.
-            base(grant.base(), grant.standing().floor());
-            flags(grant.othersWait(), false);
+            writeTokenBase(grant.base(), grant.standing().floor());
+            writeFlags(grant.othersWait(), false);
         } else if (voterResponse instanceof Queued queued) {
-            duration(queued.remaining());
-            process(queued.holder(), null);
-            flags(queued.behindEarlier(), false);
+            writeDuration(queued.remaining());
+            writeProcess(queued.holder(), null);
+            writeFlags(queued.behindEarlier(), false);
         } else if (voterResponse instanceof Wanted wanted) {
-            ticket(wanted.head(), wanted.echo(), null);
+            writeTicket(wanted.head(), wanted.echo(), null);
         }
     }
 
-    private void state(State state) {
+    private void writeState(State state) {
         number(state.attempt(), Long.MAX_VALUE);
-        standing(state.standing(), 0);
-        flags(state.recovering(), state.coldVector() != null);
+        writeStanding(state.standing(), 0);
+        writeFlags(state.recovering(), state.coldVector() != null);
         if (state.coldVector() != null) {
-            incarnations(state.coldVector());
+            writeIncarnations(state.coldVector());
         }
         number(state.parts(), State.MAX_PARTS);
         number(state.part(), state.parts() - 1L);
         number(state.leases().size(), State.MAX_LEASES);
-        state.leases().forEach(this::knownLease);
+        state.leases().forEach(this::writeKnownLease);
     }
 
-    void knownLease(KnownLease lease) {
-        resource(lease.resource());
-        process(lease.owner(), null);
-        moment(lease.echo());
-        ticket(lease.ticket(), lease.echo(), lease.owner());
-        duration(lease.remaining());
+    void writeKnownLease(KnownLease lease) {
+        writeResource(lease.resource());
+        writeProcess(lease.owner(), null);
+        writeMoment(lease.echo());
+        writeTicket(lease.ticket(), lease.echo(), lease.owner());
+        writeDuration(lease.remaining());
     }
 
     // ---- values
 
-    private void flags(boolean firstFlag, boolean secondFlag) {
+    private void writeFlags(boolean firstFlag, boolean secondFlag) {
         octet((firstFlag ? 1 : 0) | (secondFlag ? 2 : 0));
     }
 
-    private void resource(Resource resource) {
+    private void writeResource(Resource resource) {
         text(resource.name(), Resource.LONGEST);
         text(resource.key(), Resource.LONGEST);
     }
 
-    private void moment(Moment moment) {
+    private void writeMoment(Moment moment) {
         number(moment.nanos(), Long.MAX_VALUE);
         signed(moment.micros());
     }
 
-    private void duration(Duration duration) {
+    private void writeDuration(Duration duration) {
         if (duration.isNegative() || duration.compareTo(MAX_DURATION) > 0) {
             throw new IllegalArgumentException(
                     "A duration to be sent must be between 0 and " + MAX_DURATION + ", but was " + duration + ".");
@@ -148,12 +148,12 @@ final class MessageWriter extends WireWriter {
         number(duration.toNanos(), Long.MAX_VALUE);
     }
 
-    private void base(long base, long reference) {
-        if (base < 0 || base > MAX_BASE) {
+    private void writeTokenBase(long tokenBase, long reference) {
+        if (tokenBase < 0 || tokenBase > MAX_BASE) {
             throw new IllegalArgumentException(
-                    "The base " + base + " is out of range for a token, and cannot be sent.");
+                    "The base " + tokenBase + " is out of range for a token, and cannot be sent.");
         }
-        near(base, reference);
+        near(tokenBase, reference);
     }
 
     /**
@@ -161,7 +161,7 @@ final class MessageWriter extends WireWriter {
      *
      * @param previous the process id that was written immediately before, if any
      */
-    private void process(@Nullable ProcessId process, @Nullable ProcessId previous) {
+    private void writeProcess(@Nullable ProcessId process, @Nullable ProcessId previous) {
         if (process == null) {
             octet(NONE);
         } else if (process.equals(from)) {
@@ -176,21 +176,21 @@ final class MessageWriter extends WireWriter {
     }
 
     /** Writes a ticket of the sender itself. No process makes requests on behalf of another. */
-    private void ownTicket(Ticket ticket, Moment stamp) {
+    private void writeOwnTicket(Ticket ticket, Moment timestamp) {
         if (!ticket.owner().equals(from)) {
             throw new IllegalArgumentException(
                     from + " must not send a request with a ticket of " + ticket.owner() + ".");
         }
-        near(ticket.micros(), stamp.micros());
+        near(ticket.micros(), timestamp.micros());
     }
 
-    private void ticket(Ticket ticket, Moment echo, @Nullable ProcessId previous) {
-        near(ticket.micros(), echo.micros());
-        process(ticket.owner(), previous);
+    private void writeTicket(Ticket ticket, Moment requestTimestamp, @Nullable ProcessId previous) {
+        near(ticket.micros(), requestTimestamp.micros());
+        writeProcess(ticket.owner(), previous);
     }
 
     /** Writes the incarnations sorted by node id, so that the encoding is unique. */
-    private void incarnations(Map<String, Long> incarnations) {
+    private void writeIncarnations(Map<String, Long> incarnations) {
         number(incarnations.size(), PeerGroup.MAX_VOTERS);
         new TreeMap<>(incarnations).forEach((node, incarnation) -> {
             text(node, ProcessId.LONGEST_NODE_ID);
@@ -198,9 +198,9 @@ final class MessageWriter extends WireWriter {
         });
     }
 
-    private void standing(Standing standing, long reference) {
-        incarnations(standing.incarnations());
-        base(standing.floor(), reference);
+    private void writeStanding(Standing standing, long reference) {
+        writeIncarnations(standing.incarnations());
+        writeTokenBase(standing.floor(), reference);
     }
 
     /** Truncates a reason and replaces its unpaired surrogates, because it may quote arbitrary text. */

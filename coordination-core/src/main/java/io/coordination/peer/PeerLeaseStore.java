@@ -86,14 +86,14 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
         if (!step(now -> node.acquire(request, response -> effects.add(() -> reply.accept(response)), now))) {
-            reply.accept(new AcquireAnswer.Unknown(closed(request.resource())));
+            reply.accept(new AcquireAnswer.Unknown(closedException(request.resource())));
         }
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
         if (!step(now -> node.renew(request, response -> effects.add(() -> reply.accept(response)), now))) {
-            reply.accept(new RenewAnswer.Unknown(closed(request.resource())));
+            reply.accept(new RenewAnswer.Unknown(closedException(request.resource())));
         }
     }
 
@@ -204,7 +204,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         }
     }
 
-    private static NoMajorityException closed(Resource resource) {
+    private static NoMajorityException closedException(Resource resource) {
         return NoMajorityException.requestNotAllowed(resource, "it is shutting down.");
     }
 

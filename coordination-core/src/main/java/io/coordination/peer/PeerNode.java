@@ -58,7 +58,7 @@ final class PeerNode {
         this.lastReading = now;
         this.requester = new Requester(new RequestSender(context, clock, this::requestBlockReason, wakeUpListener));
         if (context.group().isVoter(context.node())) {
-            this.voter = voter(recoveryMode, now);
+            this.voter = createVoter(recoveryMode, now);
         }
     }
 
@@ -185,7 +185,7 @@ final class PeerNode {
     }
 
     /** Returns a reading of the clocks, corrected for the time during which the machine was suspended. */
-    Moment corrected(Moment clockReading) {
+    Moment addSuspendedTime(Moment clockReading) {
         return suspendedNanos == 0
                 ? clockReading
                 : new Moment(clockReading.nanos() + suspendedNanos, clockReading.micros());
@@ -218,7 +218,7 @@ final class PeerNode {
 
     // ---- internal steps
 
-    private Voter voter(Recovery.Mode recoveryMode, Moment now) {
+    private Voter createVoter(Recovery.Mode recoveryMode, Moment now) {
         long floor = voter == null ? ceiling.floor() : Math.max(ceiling.floor(), voter.highestFloor());
         return new Voter(context, new Recovery(context, recoveryMode, now), ceiling, floor, now);
     }
@@ -276,7 +276,7 @@ final class PeerNode {
      * and messages. The monotonic time is then advanced by the gap, so that no request timestamp is reused.
      */
     private Moment correctForSuspension(Moment clockReading) {
-        Moment now = corrected(clockReading);
+        Moment now = addSuspendedTime(clockReading);
         long elapsed = now.nanos() - lastReading.nanos();
         long drift = (now.micros() - lastReading.micros()) * NANOS_PER_MICRO - elapsed;
         lastReading = now;
@@ -285,11 +285,11 @@ final class PeerNode {
             return now;
         }
         suspendedNanos += drift + drift / 50;
-        now = corrected(clockReading);
+        now = addSuspendedTime(clockReading);
         lastReading = now;
         requester.disownAll(now);
         if (voter != null) {
-            voter = voter(Recovery.Mode.WAIT, now);
+            voter = createVoter(Recovery.Mode.WAIT, now);
         }
         return now;
     }

@@ -44,7 +44,7 @@ public final class PeerWire {
         writer.octet(KINDS.indexOf(envelope.message().getClass()) + 1);
         writer.fixed(envelope.fingerprint());
         writer.signed(envelope.incarnation());
-        writer.message(envelope.message());
+        writer.writeMessage(envelope.message());
         return writer.body();
     }
 
@@ -65,14 +65,14 @@ public final class PeerWire {
         if (incarnation < Envelope.ANY) {
             throw reader.malformed("it is addressed to the invalid incarnation " + incarnation);
         }
-        PeerMessage message = reader.message(KINDS.get(kind - 1));
+        PeerMessage message = reader.readMessage(KINDS.get(kind - 1));
         reader.end();
         return new Envelope(from, to, incarnation, fingerprint, message);
     }
 
     static int encodedSize(KnownLease lease, ProcessId from) {
         MessageWriter writer = new MessageWriter(from);
-        writer.knownLease(lease);
+        writer.writeKnownLease(lease);
         return writer.length();
     }
 }

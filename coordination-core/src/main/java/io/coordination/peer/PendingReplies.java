@@ -28,7 +28,7 @@ final class PendingReplies {
 
     void expectAcquireResponse(Consumer<? super AcquireAnswer> callback, Moment now) {
         if (acquireCallback != null) {
-            respond(new AcquireAnswer.Unknown(
+            completeAcquisition(new AcquireAnswer.Unknown(
                     new TimeoutException("the request was repeated before the voters had responded")));
         }
         acquireCallback = callback;
@@ -46,7 +46,7 @@ final class PendingReplies {
 
     void onReleased() {
         if (acquireCallback != null) {
-            respond(new AcquireAnswer.Unknown(
+            completeAcquisition(new AcquireAnswer.Unknown(
                     new TimeoutException("the lease was released before the voters had responded")));
         }
         completeRenewal(new RenewAnswer.NotHeld());
@@ -83,10 +83,10 @@ final class PendingReplies {
     }
 
     void respondGranted() {
-        Moment from = claim.validFrom;
-        if (from != null) {
+        Moment validFrom = claim.validFrom;
+        if (validFrom != null) {
             claim.collected = true;
-            respond(new AcquireAnswer.Granted(claim.tokenBase, from, hasOtherWaiters()));
+            completeAcquisition(new AcquireAnswer.Granted(claim.tokenBase, validFrom, hasOtherWaiters()));
         }
     }
 
@@ -101,16 +101,16 @@ final class PendingReplies {
             if (claim.votes.count(vote -> vote.answered) >= claim.quorum()) {
                 respondBusy(now);
             } else {
-                respond(new AcquireAnswer.Unknown(createNoMajorityException(vote -> vote.answered)));
+                completeAcquisition(new AcquireAnswer.Unknown(createNoMajorityException(vote -> vote.answered)));
             }
         }
     }
 
     private void decideRenewal(Moment now) {
-        Moment from = claim.validFrom;
+        Moment validFrom = claim.validFrom;
         long renewalStamp = claim.renewStamp;
-        if (from != null && from.nanos() >= renewalStamp) {
-            completeRenewal(new RenewAnswer.Renewed(from, hasOtherWaiters()));
+        if (validFrom != null && validFrom.nanos() >= renewalStamp) {
+            completeRenewal(new RenewAnswer.Renewed(validFrom, hasOtherWaiters()));
         } else if (now.nanos() - calledAt
                 >= PeerTimes.MAX_BACKOFF_FACTOR * claim.times().retry()) {
             completeRenewal(new RenewAnswer.Unknown(
@@ -135,7 +135,7 @@ final class PendingReplies {
                 .findFirst()
                 .map(vote -> String.valueOf(vote.holder))
                 .orElse(null);
-        respond(new AcquireAnswer.Busy(Duration.ofNanos(Math.max(0, retryAt - now.nanos())), holder));
+        completeAcquisition(new AcquireAnswer.Busy(Duration.ofNanos(Math.max(0, retryAt - now.nanos())), holder));
     }
 
     private NoMajorityException createNoMajorityException(Predicate<Vote> answered) {
@@ -181,7 +181,7 @@ final class PendingReplies {
         return claim.votes.count(vote -> vote.hasOtherWaiters) > 0;
     }
 
-    private void respond(AcquireAnswer response) {
+    private void completeAcquisition(AcquireAnswer response) {
         Consumer<? super AcquireAnswer> callback = acquireCallback;
         acquireCallback = null;
         if (callback != null) {

@@ -103,10 +103,10 @@ final class Recovery {
         return floor;
     }
 
-    void adopt(ObjLongConsumer<KnownLease> lease) {
+    void adopt(ObjLongConsumer<KnownLease> leaseConsumer) {
         for (VoterResponse response : findAdoptableResponses()) {
             context.knownIncarnations().record(response.standing.incarnations());
-            response.leases.forEach((known, until) -> lease.accept(known, until));
+            response.leases.forEach((known, until) -> leaseConsumer.accept(known, until));
         }
     }
 

@@ -10,28 +10,28 @@ final class Timers<K> {
 
     static final long NEVER = Long.MAX_VALUE;
 
-    private final Map<K, Timer<K>> set = new HashMap<>();
+    private final Map<K, Timer<K>> byKey = new HashMap<>();
     private final TreeSet<Timer<K>> byDeadline = new TreeSet<>();
     private long nextSequenceNumber;
 
-    void set(K key, long at) {
-        Timer<K> existing = set.get(key);
-        if (existing != null && existing.at == at) {
+    void set(K key, long deadline) {
+        Timer<K> existing = byKey.get(key);
+        if (existing != null && existing.deadline == deadline) {
             return;
         }
         if (existing != null) {
             byDeadline.remove(existing);
-            set.remove(key);
+            byKey.remove(key);
         }
-        if (at != NEVER) {
-            Timer<K> timer = new Timer<>(key, at, nextSequenceNumber++);
-            set.put(key, timer);
+        if (deadline != NEVER) {
+            Timer<K> timer = new Timer<>(key, deadline, nextSequenceNumber++);
+            byKey.put(key, timer);
             byDeadline.add(timer);
         }
     }
 
     long nextDeadline() {
-        return byDeadline.isEmpty() ? NEVER : byDeadline.first().at;
+        return byDeadline.isEmpty() ? NEVER : byDeadline.first().deadline;
     }
 
     /** Removes and returns the key that has been due the longest, or null if none is due. */
@@ -42,15 +42,17 @@ final class Timers<K> {
         }
         Timer<K> first = byDeadline.first();
         byDeadline.remove(first);
-        set.remove(first.key);
+        byKey.remove(first.key);
         return first.key;
     }
 
-    private record Timer<K>(K key, long at, long sequenceNumber) implements Comparable<Timer<K>> {
+    private record Timer<K>(K key, long deadline, long sequenceNumber) implements Comparable<Timer<K>> {
 
         @Override
         public int compareTo(Timer<K> other) {
-            return at != other.at ? Long.compare(at, other.at) : Long.compare(sequenceNumber, other.sequenceNumber);
+            return deadline != other.deadline
+                    ? Long.compare(deadline, other.deadline)
+                    : Long.compare(sequenceNumber, other.sequenceNumber);
         }
     }
 }

@@ -53,7 +53,7 @@ final class Vote {
         hasOtherWaiters = grant.othersWait();
     }
 
-    void queued(Queued response, Moment now) {
+    void onQueued(Queued response, Moment now) {
         answered = true;
         queued = true;
         behindEarlier = response.behindEarlier();

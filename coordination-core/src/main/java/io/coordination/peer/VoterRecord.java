@@ -62,14 +62,15 @@ final class VoterRecord {
             onOwnerRequest(lease, from, request, now);
             return;
         }
-        QueueEntry known = findEntry(from);
-        if (known != null && known.stamp.nanos() >= request.stamp().nanos()) {
+        QueueEntry existingEntry = findEntry(from);
+        if (existingEntry != null
+                && existingEntry.stamp.nanos() >= request.stamp().nanos()) {
             return;
         }
         if (request.held()) {
             if (lease == null) {
                 // The holder restores its lease at a voter that missed the grant
-                queue.remove(known);
+                queue.remove(existingEntry);
                 grant(
                         from,
                         request.ticket(),
@@ -80,11 +81,11 @@ final class VoterRecord {
             }
             return;
         }
-        if (known == null && queue.size() >= MAX_QUEUE_LENGTH) {
+        if (existingEntry == null && queue.size() >= MAX_QUEUE_LENGTH) {
             responder.refuse(from, "the queue for " + resource + " is full");
             return;
         }
-        enqueue(known, from, request, now);
+        enqueue(existingEntry, from, request, now);
         grantToNextWaiter(now);
         notifyHeadIfStale();
         if (!isOwnedBy(from)) {
@@ -350,7 +351,7 @@ final class VoterRecord {
         responder.send(to, new Grant(resource, stamp, responder.standing(floor), base, !queue.isEmpty()));
     }
 
-    private void enqueue(@Nullable QueueEntry known, ProcessId from, Ask request, Moment now) {
+    private void enqueue(@Nullable QueueEntry existingEntry, ProcessId from, Ask request, Moment now) {
         QueueEntry entry = new QueueEntry(
                 from,
                 request,
@@ -360,9 +361,9 @@ final class VoterRecord {
                                         .context
                                         .times()
                                         .keepAlive(request.lease().toNanos()));
-        if (known != null) {
-            queue.remove(known);
-            entry.reservedOnce = known.reservedOnce && known.tokenBase == request.base();
+        if (existingEntry != null) {
+            queue.remove(existingEntry);
+            entry.reservedOnce = existingEntry.reservedOnce && existingEntry.tokenBase == request.base();
         }
         int index = 0;
         while (index < queue.size() && queue.get(index).ticket.compareTo(request.ticket()) < 0) {
@@ -376,8 +377,8 @@ final class VoterRecord {
         boolean behindEarlier = current != null && current.ticket().compareTo(request.ticket()) < 0
                 || !queue.isEmpty() && queue.get(0).ticket.compareTo(request.ticket()) < 0;
         long reservationEnd = reservedFor != null ? reservedUntil : now.nanos();
-        long free = current != null ? current.until() : reservationEnd;
-        Duration remaining = Duration.ofNanos(Math.max(0, free - now.nanos()));
+        long freeAt = current != null ? current.until() : reservationEnd;
+        Duration remaining = Duration.ofNanos(Math.max(0, freeAt - now.nanos()));
         ProcessId owner = current == null ? null : current.owner();
         responder.send(
                 from,

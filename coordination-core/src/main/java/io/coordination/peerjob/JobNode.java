@@ -79,8 +79,8 @@ final class JobNode {
         return isInUse;
     }
 
-    void updateVoters(Voters value) {
-        voters = value;
+    void updateVoters(Voters newVoters) {
+        voters = newVoters;
     }
 
     void submit(Proposal proposal, long now) {
@@ -93,7 +93,7 @@ final class JobNode {
         bundle.incarnations().forEach(this::recordIncarnation);
         for (JobMessage message : bundle.messages()) {
             if (message.kind() == Kind.COPY) {
-                outbox.accept(from.nodeId(), replica.page(message));
+                outbox.accept(from.nodeId(), replica.createPage(message));
             } else if (message.kind().isRequest()) {
                 // A sender with a different member list may mistake a worker for a voter
                 if (recovery.isDone() && (voters.all().contains(self.nodeId()) || from.equals(self))) {
@@ -130,7 +130,7 @@ final class JobNode {
         } else if (call.proposal.result.isDone()) {
             lastCompletedAt = now.nanos();
         } else if (call.proposal.isContested()) {
-            call.retryAt = Math.min(call.retryAt, now.nanos() + backoff(call, now.nanos()));
+            call.retryAt = Math.min(call.retryAt, now.nanos() + computeBackoff(call, now.nanos()));
         }
     }
 
@@ -138,7 +138,7 @@ final class JobNode {
      * Returns a backoff of a few round trips. It grows with each attempt and differs between processes, so that one
      * writer succeeds.
      */
-    private long backoff(Call call, long now) {
+    private long computeBackoff(Call call, long now) {
         long roundTrip = Math.max(MIN_BACKOFF_NANOS, now - call.sentAt);
         long spread = roundTrip << Math.min(call.proposal.attempts() + 1, 6);
         long jitter = (self.hashCode() + now) * 0x9E3779B97F4A7C15L >>> 1;

@@ -23,7 +23,7 @@ final class JobWire {
     /** The bytes available for the jobs in one body. The largest job fits, along with the incarnations of 15 voters. */
     static final int BODY_CAPACITY = 56_000;
 
-    private static final int MAXIMUM_VOTERS = 15;
+    private static final int MAX_VOTERS = 15;
     private static final List<Kind> KINDS = List.of(Kind.values());
 
     /** The content of one body. A bundle without messages signals to a voter that there are jobs to copy. */
@@ -58,7 +58,7 @@ final class JobWire {
 
     private static WireWriter writeHeader(Bundle bundle) {
         WireWriter out = new WireWriter();
-        out.number(bundle.incarnations().size(), MAXIMUM_VOTERS);
+        out.number(bundle.incarnations().size(), MAX_VOTERS);
         new TreeMap<>(bundle.incarnations()).forEach((voter, incarnation) -> {
             out.text(voter, ProcessId.LONGEST_NODE_ID);
             out.signed(incarnation);
@@ -78,7 +78,7 @@ final class JobWire {
             out.signed(job.row().version());
             out.bytes(job.row().state().getBytes(US_ASCII));
             out.bytes(job.history().getBytes(US_ASCII));
-            out.number(job.writes().size(), StoredJob.MAXIMUM_WRITES);
+            out.number(job.writes().size(), StoredJob.MAX_WRITES);
             job.writes().forEach(ballot -> out.near(ballot, job.accepted()));
         }
     }
@@ -86,7 +86,7 @@ final class JobWire {
     static Bundle read(Body body) throws MalformedMessageException {
         WireReader in = new WireReader(body) {};
         TreeMap<String, Long> incarnations = new TreeMap<>();
-        for (int remaining = in.count(MAXIMUM_VOTERS, 1); remaining > 0; remaining--) {
+        for (int remaining = in.count(MAX_VOTERS, 1); remaining > 0; remaining--) {
             String voter = in.text(ProcessId.LONGEST_NODE_ID);
             if (incarnations.ceilingKey(voter) != null) {
                 throw in.malformed("the voters must be in ascending order");
@@ -100,7 +100,7 @@ final class JobWire {
             long round = in.signed();
             List<StoredJob> jobs = new ArrayList<>();
             for (int remaining = in.count(BODY_CAPACITY, 1); remaining > 0; remaining--) {
-                jobs.add(job(in));
+                jobs.add(readJob(in));
             }
             if (kind != Kind.PAGE && jobs.size() != 1) {
                 throw in.malformed("a message of the kind " + kind + " must have one job");
@@ -110,14 +110,14 @@ final class JobWire {
         return new Bundle(incarnations, messages);
     }
 
-    private static StoredJob job(WireReader in) throws MalformedMessageException {
+    private static StoredJob readJob(WireReader in) throws MalformedMessageException {
         String name = in.text(MAX_NAME_LENGTH);
         long promised = in.signed();
         long accepted = in.signed();
         JobStore.Row row = new JobStore.Row(in.signed(), readAscii(in, MAX_STATE_LENGTH));
         String history = readAscii(in, JobStore.HISTORY_LENGTH);
         List<Long> writes = new ArrayList<>();
-        for (int remaining = in.count(StoredJob.MAXIMUM_WRITES, 1); remaining > 0; remaining--) {
+        for (int remaining = in.count(StoredJob.MAX_WRITES, 1); remaining > 0; remaining--) {
             writes.add(in.near(accepted));
         }
         return new StoredJob(name, promised, accepted, row, history, writes);

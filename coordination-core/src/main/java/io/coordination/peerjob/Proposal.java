@@ -73,7 +73,7 @@ final class Proposal {
     boolean onResponse(
             ProcessId from, JobMessage response, int requiredResponses, Predicate<ProcessId> isReplaced, Moment now) {
         if (response.kind() == Kind.FULL) {
-            fail("A voter keeps " + Replica.MAXIMUM_JOBS + " jobs, and has refused the job \"" + name
+            fail("A voter keeps " + Replica.MAX_JOBS + " jobs, and has refused the job \"" + name
                     + "\". Job names must not change often. To discard removed jobs, stop all voters at the same"
                     + " time.");
         } else if (response.kind() == Kind.NO) {
@@ -140,7 +140,7 @@ final class Proposal {
         List<Long> writes = chosen.writes();
         boolean isWritten = writes.stream().anyMatch(triedBallots::contains);
         boolean mayBeForgotten = !triedBallots.isEmpty()
-                && writes.size() == StoredJob.MAXIMUM_WRITES
+                && writes.size() == StoredJob.MAX_WRITES
                 && writes.get(writes.size() - 1) > triedBallots.get(0);
         if (!isWritten && mayBeForgotten) {
             fail("The job \"" + name

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  */
 final class Replica {
 
-    static final int MAXIMUM_JOBS = 10_000;
+    static final int MAX_JOBS = 10_000;
 
     private final NavigableMap<String, StoredJob> jobs = new TreeMap<>();
 
@@ -21,7 +21,7 @@ final class Replica {
         if (request.kind() == Kind.READ || request.kind() == Kind.READ_HISTORY) {
             return request.createResponse(Kind.YES, request.kind() == Kind.READ ? stored.withoutHistory() : stored);
         }
-        if (jobs.size() >= MAXIMUM_JOBS && !jobs.containsKey(requested.name())) {
+        if (jobs.size() >= MAX_JOBS && !jobs.containsKey(requested.name())) {
             return request.createResponse(Kind.FULL, stored);
         }
         // No ballot is promised twice, so two writers cannot both get a majority for the same number
@@ -36,7 +36,7 @@ final class Replica {
         return request.createResponse(Kind.NO, stored.withoutHistory());
     }
 
-    JobMessage page(JobMessage request) {
+    JobMessage createPage(JobMessage request) {
         List<StoredJob> page = new ArrayList<>();
         int remainingBytes = JobWire.BODY_CAPACITY;
         for (StoredJob job : jobs.tailMap(request.job().name(), false).values()) {

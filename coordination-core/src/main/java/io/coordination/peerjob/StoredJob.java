@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 record StoredJob(String name, long promised, long accepted, Row row, String history, List<Long> writes) {
 
-    static final int MAXIMUM_WRITES = 16;
+    static final int MAX_WRITES = 16;
 
     static StoredJob absent(String name) {
         return new StoredJob(name, 0, 0, new Row(0, ""), "", List.of());
@@ -41,7 +41,7 @@ record StoredJob(String name, long promised, long accepted, Row row, String hist
                 change.next(),
                 change.prependTo(history),
                 Stream.concat(Stream.of(ballot), writes.stream())
-                        .limit(MAXIMUM_WRITES)
+                        .limit(MAX_WRITES)
                         .toList());
     }
 

@@ -32,7 +32,9 @@ final class DefinitionValidator {
         }
         declared.forEach((state, transitions) -> {
             if (endStates.contains(state) && !transitions.isEmpty()) {
-                problems.add(state + " is an end state, but has outgoing transitions. Remove them, or do not declare it as an end state.");
+                problems.add(
+                        state
+                                + " is an end state, but has outgoing transitions. Remove them, or do not declare it as an end state.");
             }
         });
         Set<S> reachableStates = initial == null ? allTransitions.keySet() : reachableStates(initial, allTransitions);

@@ -95,8 +95,8 @@ final class SharedState<S, E> {
      * Reports whether the latest write was committed, either when the caller's transaction ends or immediately if there
      * is none.
      */
-    void afterTransaction(Consumer<Boolean> commitResult) {
-        store.afterTransaction(commitResult);
+    void afterTransaction(Consumer<Boolean> callback) {
+        store.afterTransaction(callback);
     }
 
     /** Rethrows, once, the exception that the store threw in the caller's transaction. */
@@ -208,9 +208,9 @@ final class SharedState<S, E> {
     private WriteOutcome beginWithMarker(SharedState<S, E> markerRow, StoredState next) {
         WriteOutcome beginOutcome = markerRow.write(next);
         if (beginOutcome.isWritten()) {
-            store.afterTransaction(commitResult -> {
+            store.afterTransaction(committed -> {
                 Pending pending = markerRow.lastKnownState.pending();
-                if (!commitResult && pending != null) {
+                if (!committed && pending != null) {
                     // Expire the marker immediately, so that the next request undoes the actions.
                     markerRow.rewrite(new Pending(pending.to(), Duration.ZERO));
                 }
@@ -272,7 +272,7 @@ final class SharedState<S, E> {
     private void recover(Pending pending) throws Exception {
         S from = state();
         S to = names.find(pending.to(), lastKnownState.stamp());
-        Transition<S, E> transition = definition.fromState(from).stream()
+        Transition<S, E> transition = definition.transitionsFrom(from).stream()
                 .filter(candidate ->
                         candidate.recovery() != null && candidate.to().equals(to))
                 .findFirst()

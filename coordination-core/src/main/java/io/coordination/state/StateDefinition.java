@@ -81,7 +81,7 @@ public final class StateDefinition<S, E> {
         return transitions.values().stream().flatMap(List::stream).anyMatch(candidate -> candidate.recovery() != null);
     }
 
-    List<Transition<S, E>> fromState(S state) {
+    List<Transition<S, E>> transitionsFrom(S state) {
         return transitions.getOrDefault(state, List.of());
     }
 

@@ -241,8 +241,8 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     /** Rejects the deferred requests beyond the given count, because the actions that made them are being undone. */
-    private void rejectDeferred(int before) {
-        while (deferred != null && deferred.size() > before) {
+    private void rejectDeferred(int retainedCount) {
+        while (deferred != null && deferred.size() > retainedCount) {
             deferred.removeLast().complete(result(TransitionStatus.REJECTED, null, null));
         }
     }
@@ -271,13 +271,14 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private TransitionRecord<S> record(TransitionRequest<S, E> request, TransitionResult<S> result, long startedAt) {
-        TransitionRecord<S> entry = request.recordOutcome(++requestCount, result, startedAt, settings.time());
-        addToHistory(entry);
-        settings.observers().tell(observer -> observer.ended(this, entry));
+        TransitionRecord<S> transitionRecord =
+                request.recordOutcome(++requestCount, result, startedAt, settings.time());
+        addToHistory(transitionRecord);
+        settings.observers().tell(observer -> observer.ended(this, transitionRecord));
         for (Throwable failure : result.rollbackFailures()) {
-            settings.observers().tell(observer -> observer.notUndone(this, entry, failure));
+            settings.observers().tell(observer -> observer.notUndone(this, transitionRecord, failure));
         }
-        return entry;
+        return transitionRecord;
     }
 
     private TransitionResult<S> tryTransition(VersionedState<S> from, TransitionRequest<S, E> request) {
@@ -306,11 +307,11 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private @Nullable Transition<S, E> chooseTransition(TransitionRequest<S, E> request, S from) throws Exception {
-        return request.selectTransition(definition.fromState(from), name, key(), from, settings.time());
+        return request.selectTransition(definition.transitionsFrom(from), name, key(), from, settings.time());
     }
 
     private TransitionResult<S> createRejectedResult(TransitionRequest<S, E> request, S from) {
-        return definition.fromState(from).stream()
+        return definition.transitionsFrom(from).stream()
                 .filter(request::matches)
                 .findFirst()
                 .map(first -> result(TransitionStatus.GUARD_REJECTED, first.to(), null))
@@ -321,14 +322,15 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
      * Notifies listeners of a change as soon as it is known to be committed. Reverts the change if the caller's
      * transaction is rolled back.
      */
-    private void onTransitionEnded(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> latest) {
+    private void onTransitionEnded(
+            TransitionRecord<S> transitionRecord, VersionedState<S> before, VersionedState<S> latest) {
         if (shared == null) {
-            notifyListeners(entry, before, latest);
+            notifyListeners(transitionRecord, before, latest);
             return;
         }
         shared.afterTransaction(committed -> {
             if (committed) {
-                notifyListeners(entry, before, latest);
+                notifyListeners(transitionRecord, before, latest);
             } else {
                 isStale = true;
                 // If one transaction made several changes, the first change is reverted first
@@ -338,11 +340,12 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         shared.rethrowFailure();
     }
 
-    private void notifyListeners(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> latest) {
-        if (entry.status() != TransitionStatus.COMMITTED) {
+    private void notifyListeners(
+            TransitionRecord<S> transitionRecord, VersionedState<S> before, VersionedState<S> latest) {
+        if (transitionRecord.status() != TransitionStatus.COMMITTED) {
             return;
         }
-        settings.observers().tell(observer -> observer.changed(this, entry));
+        settings.observers().tell(observer -> observer.changed(this, transitionRecord));
         for (StateListener<S> listener : listeners) {
             try {
                 listener.onStateChange(before.state(), latest.state());
@@ -362,7 +365,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private boolean hasChangedElsewhere() {
-        long before = current.version();
+        long previousVersion = current.version();
         try {
             if (shared != null) {
                 current = shared.load();
@@ -370,7 +373,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         } catch (RuntimeException unavailable) {
             return false;
         }
-        return before != current.version();
+        return previousVersion != current.version();
     }
 
     private void refresh(SharedState<S, E> source) {
@@ -384,7 +387,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         }
     }
 
-    private void addToHistory(TransitionRecord<S> entry) {
+    private void addToHistory(TransitionRecord<S> transitionRecord) {
         if (settings.history() == 0) {
             return;
         }
@@ -392,7 +395,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         if (entries == null) {
             history = entries = new History<>(settings.history());
         }
-        entries.add(entry);
+        entries.add(transitionRecord);
     }
 
     /** Returns the key of a shared state, or the name of a local state. */

@@ -58,7 +58,7 @@ final class DeliverySimulation {
                 leave();
             } else if (hasLeft && !member.knowsOfDeparture && random.nextInt(50) == 0) {
                 member.knowsOfDeparture = true;
-                member.manager.remove(DEPARTING_MEMBER).forEach(next -> handle(member, next));
+                member.manager.remove(DEPARTING_MEMBER).forEach(released -> handle(member, released));
             } else if (!member.inFlight.isEmpty()) {
                 receive(member, member.inFlight.remove(random.nextInt(member.inFlight.size())));
             }
@@ -96,8 +96,8 @@ final class DeliverySimulation {
     private void leave() {
         hasLeft = true;
         members.removeIf(member -> member.name.equals(DEPARTING_MEMBER));
-        members.forEach(
-                member -> member.inFlight.removeIf(next -> sentByDepartingMember.get(next.id) && random.nextBoolean()));
+        members.forEach(member ->
+                member.inFlight.removeIf(message -> sentByDepartingMember.get(message.id) && random.nextBoolean()));
     }
 
     private void send(Member sender) {
@@ -116,7 +116,7 @@ final class DeliverySimulation {
         Reception<Message> reception = member.manager.receive(message.sender, message.stamp, message);
         if (reception instanceof Deliverable<Message> deliverable) {
             assertThat(deliverable.messages()).startsWith(message);
-            deliverable.messages().forEach(next -> handle(member, next));
+            deliverable.messages().forEach(released -> handle(member, released));
         } else if (reception instanceof Buffered<Message> buffered) {
             assertThat(member.manager.clock().get(buffered.member()))
                     .as("%s waits at %s for %s", message, describe(member), buffered)

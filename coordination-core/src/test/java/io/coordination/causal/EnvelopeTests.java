@@ -20,7 +20,7 @@ class EnvelopeTests {
     private static final String VERSION_1 =
             "006d657373616765" + "01" + "05626f782d61" + "91808080808080804007" + "0422686922";
 
-    private static final MessageId ID = new MessageId(Envelope.sender(new ProcessId("box-a", 17)), 7);
+    private static final MessageId ID = new MessageId(Envelope.outboxSender(new ProcessId("box-a", 17)), 7);
     private static final Body PAYLOAD = Body.of("\"hi\"".getBytes(StandardCharsets.UTF_8));
 
     @Test
@@ -32,7 +32,7 @@ class EnvelopeTests {
     }
 
     @Test
-    void redeliveredDeadLetterIdentifiesTheRequest() throws MalformedMessageException {
+    void redeliveryEnvelopeCarriesTheRequestId() throws MalformedMessageException {
         Body written = Envelope.redelivery("box-a/17#1", PAYLOAD);
 
         assertThat(HexFormat.of().formatHex(written.bytes()))

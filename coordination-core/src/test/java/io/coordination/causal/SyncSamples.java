@@ -36,7 +36,7 @@ final class SyncSamples {
             Map.of(BOX_A, 7L, BOX_B, 300L),
             Map.of(new ProcessId("box-b", INCARNATION), 12L),
             Map.of(BOX_A, 9L, BOX_B, 301L),
-            Map.of("board", content("[\"A-12\"]"), "sums", new byte[0]));
+            Map.of("board", utf8Bytes("[\"A-12\"]"), "sums", new byte[0]));
 
     private SyncSamples() {}
 
@@ -81,15 +81,15 @@ final class SyncSamples {
         samples.put("forgotten", new Forgotten(BOX_A, 199));
         samples.put("cut wanted, first", new CutRequest(INCARNATION << 10, 0, Map.of()));
         samples.put("cut wanted, next part", new CutRequest(-1, 341, Map.of(BOX_A, 3L, BOX_B, 4L)));
-        samples.put("cut part", new CutPart(INCARNATION << 10, 0, 1, Body.of(content("state"))));
+        samples.put("cut part", new CutPart(INCARNATION << 10, 0, 1, Body.of(utf8Bytes("state"))));
         return samples;
     }
 
     private static Published published(MessageId id, List<MessageId> dependencies, Guarantee guarantee) {
-        return new Published(id, dependencies, "seats", Body.of(content("{\"seat\":\"A-12\"}")), guarantee);
+        return new Published(id, dependencies, "seats", Body.of(utf8Bytes("{\"seat\":\"A-12\"}")), guarantee);
     }
 
-    private static byte[] content(String content) {
+    private static byte[] utf8Bytes(String content) {
         return content.getBytes(StandardCharsets.UTF_8);
     }
 }

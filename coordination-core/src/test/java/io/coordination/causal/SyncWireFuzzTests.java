@@ -6,18 +6,18 @@ import org.junit.jupiter.api.Test;
 
 class SyncWireFuzzTests {
 
-    private final WireFuzzer fuzz =
+    private final WireFuzzer fuzzer =
             new WireFuzzer(body -> SyncWriter.write(SyncSamples.BOX_A, SyncReader.read(SyncSamples.BOX_A, body)));
 
     @Test
     void corruptedMessagesAreReadOrRejected() {
-        fuzz.fuzzWithMutations(SyncSamples.all().values().stream()
+        fuzzer.fuzzWithMutations(SyncSamples.all().values().stream()
                 .map(message -> SyncWriter.write(SyncSamples.BOX_A, message))
                 .toList());
     }
 
     @Test
-    void hostileInputsAreRejectedCheaplyWithAReason() {
-        fuzz.assertHostileInputsRejected(WireSampleFiles.of(SyncWireFuzzTests.class, "wire-nasty.txt"));
+    void maliciousInputsAreRejectedWithLittleAllocation() {
+        fuzzer.assertMaliciousInputsRejected(WireSampleFiles.of(SyncWireFuzzTests.class, "wire-nasty.txt"));
     }
 }

@@ -102,7 +102,7 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void unreachableCountsBlockOnlyTheirSender() {
+    void hugeCountsBlockOnlyTheirSender() {
         long max = Long.MAX_VALUE;
         assertThat(receive("b", "b:" + max)).isEqualTo(new Buffered<>("b", 1));
         assertThat(receive("b", "b:1,c:" + max + ",d:" + max)).isEqualTo(new Buffered<>("c", max));

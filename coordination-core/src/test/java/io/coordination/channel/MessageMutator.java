@@ -47,8 +47,9 @@ public final class MessageMutator {
         int position = random.nextInt(bytes.length + 1);
         int end = Math.min(bytes.length, position + random.nextInt(12));
         return switch (random.nextInt(8)) {
-            case 0 -> random(random.nextInt(64));
-            case 1 -> concat(Arrays.copyOf(bytes, Math.min(9, bytes.length)), random(random.nextInt(64)), new byte[0]);
+            case 0 -> randomBytes(random.nextInt(64));
+            case 1 ->
+                concat(Arrays.copyOf(bytes, Math.min(9, bytes.length)), randomBytes(random.nextInt(64)), new byte[0]);
             case 2 -> Arrays.copyOf(bytes, position);
             case 3 ->
                 concat(
@@ -76,7 +77,7 @@ public final class MessageMutator {
         return mutated;
     }
 
-    private byte[] random(int length) {
+    private byte[] randomBytes(int length) {
         byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         return bytes;

@@ -58,18 +58,18 @@ public final class WireFuzzer {
                 .isGreaterThan(INPUT_COUNT / 2);
     }
 
-    private boolean isAccepted(Body body, int input) {
+    private boolean isAccepted(Body body, int inputIndex) {
         try {
             Body written = codec.roundTrip(body);
             if (!written.equals(body)) {
                 fail("Input %d of seed %d: %s is written as %s"
-                        .formatted(input, SEED, WireSampleFiles.hex(body), WireSampleFiles.hex(written)));
+                        .formatted(inputIndex, SEED, WireSampleFiles.hex(body), WireSampleFiles.hex(written)));
             }
             return true;
         } catch (MalformedMessageException malformed) {
             return false;
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError unexpected) {
-            return fail("Input %d of seed %d: %s".formatted(input, SEED, WireSampleFiles.hex(body)), unexpected);
+            return fail("Input %d of seed %d: %s".formatted(inputIndex, SEED, WireSampleFiles.hex(body)), unexpected);
         }
     }
 
@@ -77,7 +77,7 @@ public final class WireFuzzer {
      * Verifies that each malicious input is rejected with the reason that follows its name, and causes little
      * allocation.
      */
-    public void assertHostileInputsRejected(Map<String, Body> inputs) {
+    public void assertMaliciousInputsRejected(Map<String, Body> inputs) {
         inputs.forEach(
                 (name, body) -> assertThat(rejectionMessage(body)).as(name).contains(name.split(" -> ", 2)[1]));
         // All classes have been loaded by now, so they do not count as allocations.

@@ -22,7 +22,7 @@ public final class WireSampleFiles {
      * @param testClass the class in whose package the file is located
      */
     public static Map<String, Body> of(Class<?> testClass, String file) {
-        Map<String, Body> lines = new LinkedHashMap<>();
+        Map<String, Body> messages = new LinkedHashMap<>();
         for (String line : read(testClass, file).lines().toList()) {
             if (line.isBlank() || line.startsWith("#")) {
                 continue;
@@ -30,7 +30,7 @@ public final class WireSampleFiles {
             int colon = line.indexOf(':');
             String hex = line.substring(colon + 1).replace(" ", "");
             if (colon < 0
-                    || lines.put(
+                    || messages.put(
                                     line.substring(0, colon),
                                     Body.of(HexFormat.of().parseHex(hex)))
                             != null) {
@@ -38,7 +38,7 @@ public final class WireSampleFiles {
                         "In " + file + ", this line has a missing or duplicate name: " + line);
             }
         }
-        return lines;
+        return messages;
     }
 
     /** Fails with the name of the message if this build writes different bytes than the released builds. */

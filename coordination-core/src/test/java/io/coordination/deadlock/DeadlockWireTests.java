@@ -46,12 +46,12 @@ class DeadlockWireTests {
     }
 
     @Test
-    void longThreadNameIsTruncatedEvenInsideACharacter() throws Exception {
+    void threadNameIsTruncatedEvenInsideSurrogatePair() throws Exception {
         Body bytes = DeadlockWire.write(response("x" + "\uD83D\uDE00".repeat(100), List.of(B)))
                 .get(0);
 
-        HoldsResponse read = (HoldsResponse) DeadlockWire.read(SENDER, bytes);
-        assertThat(read.holds().get(A).get(0).holder().caller().thread())
+        HoldsResponse decoded = (HoldsResponse) DeadlockWire.read(SENDER, bytes);
+        assertThat(decoded.holds().get(A).get(0).holder().caller().thread())
                 .hasSize(128)
                 .endsWith("?");
     }
@@ -61,12 +61,12 @@ class DeadlockWireTests {
         List<Resource> resources = longResources(KnownHolds.MAXIMUM_RESOURCES);
         List<Body> bodies = DeadlockWire.write(new HoldsRequest(1, resources));
 
-        List<Resource> read = new ArrayList<>();
+        List<Resource> decoded = new ArrayList<>();
         for (Body body : bodies) {
-            read.addAll(((HoldsRequest) DeadlockWire.read(SENDER, body)).resources());
+            decoded.addAll(((HoldsRequest) DeadlockWire.read(SENDER, body)).resources());
         }
-        assertThat(bodies).hasSize(DeadlockWire.MAXIMUM_BODIES);
-        assertThat(read).isEqualTo(resources.subList(0, read.size()));
+        assertThat(bodies).hasSize(DeadlockWire.MAX_BODIES);
+        assertThat(decoded).isEqualTo(resources.subList(0, decoded.size()));
     }
 
     /** If only some of the awaited resources were reported, a wait could be mistaken for part of a deadlock. */

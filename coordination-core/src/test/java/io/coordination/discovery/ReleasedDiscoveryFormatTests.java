@@ -79,13 +79,13 @@ class ReleasedDiscoveryFormatTests {
                 true);
         Secret secret = Secret.of(Base64.getEncoder().encodeToString(remoteAgreement.generateSecret()));
 
-        List<Contact> found = contacts.resolve(
+        List<Contact> resolvedContacts = contacts.resolve(
                 List.of(new Registry.Entry(other, "1 " + PUBLIC_KEY + " " + REMOTE_ADDRESS + " " + ADDRESS, 0, 1)));
 
         assertThat(contacts.ownDetails)
                 .as("release 0.2 ignores the fragment of an address")
                 .matches(Pattern.quote("1 " + ownKey + " " + LOCAL_ADDRESS + " " + ADDRESS) + "#tls=[\\w-]{43}");
-        assertThat(found)
+        assertThat(resolvedContacts)
                 .usingRecursiveComparison()
                 .isEqualTo(List.of(new Contact(
                         other,

@@ -58,13 +58,13 @@ class StoreTransportLimitsTests {
     @Test
     void numberOfUnacceptedPipesIsLimited() {
         IntStream.range(0, 100).forEach(pipe -> send(pipe, 0, "more", ""));
-        assertThat(listeners).hasSize(StoreTransport.MAXIMUM_UNACCEPTED);
-        assertThat(refusals).hasSize(100 - StoreTransport.MAXIMUM_UNACCEPTED);
+        assertThat(listeners).hasSize(StoreTransport.MAX_UNACCEPTED_PIPES);
+        assertThat(refusals).hasSize(100 - StoreTransport.MAX_UNACCEPTED_PIPES);
 
         listeners.get(0).pipe.write(List.of(new Frame.Accepted()), () -> {});
         send(100, 0, "more", "");
 
-        assertThat(listeners).hasSize(StoreTransport.MAXIMUM_UNACCEPTED + 1);
+        assertThat(listeners).hasSize(StoreTransport.MAX_UNACCEPTED_PIPES + 1);
     }
 
     @Test
@@ -94,7 +94,7 @@ class StoreTransportLimitsTests {
         send(0, 0, "last", "no base64");
 
         assertThat(listeners)
-                .hasSize(StoreTransport.MAXIMUM_WAITING_PACKETS + 1)
+                .hasSize(StoreTransport.MAX_QUEUED_PACKETS + 1)
                 .allMatch(listener -> listener.cause == Cause.MALFORMED);
     }
 
@@ -118,13 +118,13 @@ class StoreTransportLimitsTests {
         }
         runTasks();
 
-        assertThat(listeners).hasSize(StoreTransport.MAXIMUM_UNACCEPTED);
+        assertThat(listeners).hasSize(StoreTransport.MAX_UNACCEPTED_PIPES);
         assertThat(listeners.stream()
                         .mapToInt(listener -> listener.receivedFrameCount)
                         .sum())
                 .isBetween(100, StoreTransport.MAX_BUFFERED_BYTES / 5_700);
         send(100, 0, "last", FULL_PACKET);
-        assertThat(listeners.get(StoreTransport.MAXIMUM_UNACCEPTED).receivedFrameCount)
+        assertThat(listeners.get(StoreTransport.MAX_UNACCEPTED_PIPES).receivedFrameCount)
                 .as("after the listeners have caught up")
                 .isOne();
     }

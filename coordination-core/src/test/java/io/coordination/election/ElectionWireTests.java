@@ -62,7 +62,7 @@ class ElectionWireTests {
     }
 
     @Test
-    void messagesAreWrittenAsVersion1() {
+    void messagesAreEncodedAsVersion1() {
         Map<String, Body> written = new TreeMap<>();
         samples().forEach((name, envelope) -> written.put(name, ElectionWire.write(envelope)));
         WireSampleFiles.assertWrittenAsReleased(written, VERSION_1);
@@ -74,7 +74,7 @@ class ElectionWireTests {
     }
 
     @Test
-    void version1IsRead() throws MalformedMessageException {
+    void version1MessagesAreDecoded() throws MalformedMessageException {
         for (Map.Entry<String, Body> entry : VERSION_1.entrySet()) {
             assertThat(ElectionWire.read(BOX_A, entry.getValue()))
                     .as(entry.getKey())
@@ -83,7 +83,7 @@ class ElectionWireTests {
     }
 
     @Test
-    void mutatedMessagesAreReadOrRejected() {
+    void mutatedMessagesAreDecodedOrRejected() {
         new WireFuzzer(body -> ElectionWire.write(ElectionWire.read(BOX_A, body)))
                 .fuzzWithMutations(
                         samples().values().stream().map(ElectionWire::write).toList());
@@ -92,6 +92,6 @@ class ElectionWireTests {
     @Test
     void hostileInputsAreRejectedCheaply() {
         new WireFuzzer(body -> ElectionWire.write(ElectionWire.read(BOX_A, body)))
-                .assertHostileInputsRejected(WireSampleFiles.of(ElectionWireTests.class, "wire-nasty.txt"));
+                .assertMaliciousInputsRejected(WireSampleFiles.of(ElectionWireTests.class, "wire-nasty.txt"));
     }
 }

@@ -30,7 +30,7 @@ class JobLimitsTests {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 101})
-    void retriesAreBounded(int retries) {
+    void retriesOutOfRangeAreRejected(int retries) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> DEFAULTS.withRetriesAfterCrash(retries))
                 .withMessage("retriesAfterCrash must be from 0 to 100, but was %d.", retries);
@@ -38,7 +38,7 @@ class JobLimitsTests {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 1_001})
-    void catchUpIsBounded(int ticks) {
+    void catchUpOutOfRangeIsRejected(int ticks) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> DEFAULTS.withCatchUp(ticks))
                 .withMessage("catchUp must be from 0 to 1000, but was %d.", ticks);

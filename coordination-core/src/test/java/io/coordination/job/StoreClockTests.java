@@ -61,11 +61,11 @@ class StoreClockTests {
 
     @ParameterizedTest
     @ValueSource(longs = {-3_600_000, 3_600_000})
-    void followsJumpOfStoreClock(long step) {
+    void followsJumpOfStoreClock(long jumpMillis) {
         simulateResponse(100, 101, 102);
-        simulateResponse(200, 201 + step, 202);
+        simulateResponse(200, 201 + jumpMillis, 202);
 
-        assertThat(millisAt(300)).isBetween(299 + step, 301 + step);
+        assertThat(millisAt(300)).isBetween(299 + jumpMillis, 301 + jumpMillis);
     }
 
     @Test

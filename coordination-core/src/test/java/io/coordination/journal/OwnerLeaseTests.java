@@ -20,19 +20,19 @@ class OwnerLeaseTests {
     }
 
     @Test
-    void leaseStartsAtRequestAndExpiresEarly() {
+    void leaseIsMeasuredFromRequestWithSafetyMargin() {
         lease.onRenewed(at(0), at(4));
         assertThat(lease.isHeld(at(8))).isTrue();
         assertThat(lease.isHeld(at(9))).isFalse();
     }
 
     @Test
-    void renewalAfterExpiryDoesNotHideTheGap() {
+    void renewalAfterExpiryStartsNewGeneration() {
         renewEachSecond(0, 1);
-        long initialPeriod = lease.generation();
+        long initialGeneration = lease.generation();
         lease.onRenewed(at(2), at(11));
         renewEachSecond(12, 13);
-        assertThat(lease.isHeldSince(initialPeriod, at(13))).isFalse();
+        assertThat(lease.isHeldSince(initialGeneration, at(13))).isFalse();
         assertThat(lease.isHeldSince(lease.generation(), at(13))).isTrue();
     }
 

@@ -20,7 +20,7 @@ class DeadlockSearchTests {
     private final Map<Resource, List<Hold>> holds = new HashMap<>();
 
     @Test
-    void waitForAnyPermitIsNotStuckWhileOneHolderRuns() {
+    void noDeadlockWhileOnePermitHolderIsRunning() {
         addWait("lock", "permit0", "permit1");
         addWait("permit0", "lock");
 
@@ -41,7 +41,7 @@ class DeadlockSearchTests {
     }
 
     @Test
-    void cycleResolvedByAnotherVictimHasNoVictim() {
+    void cycleBrokenByAnotherVictimNeedsNoSecondVictim() {
         addWait("lock", "permit0", "permit1");
         addWait("permit0", "lock");
         Wait victim = addWait("permit1", "other");
@@ -51,7 +51,7 @@ class DeadlockSearchTests {
     }
 
     @Test
-    void oneStuckHolderBlocksSharedResource() {
+    void oneBlockedHolderOfSharedResourceCausesDeadlock() {
         addWait("shared", "free");
         Wait victim = addWait("shared", "lock");
         addWait("lock", "shared");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class FencingTokenTests {
 
     @Test
-    void higherBaseYieldsHigherTokenThanAnyHandover() {
+    void higherBaseAlwaysYieldsHigherToken() {
         assertThat(FencingToken.of(7, 0).value()).isEqualTo(7 * 1_024);
         assertThat(FencingToken.of(7, FencingToken.BLOCK - 1)).isLessThan(FencingToken.of(8, 0));
         assertThat(FencingToken.of(7, 3))

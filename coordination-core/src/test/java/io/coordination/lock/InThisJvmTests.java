@@ -128,7 +128,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void waiterReceivesNextTokenOfTheBlock() throws Exception {
+    void localWaiterReceivesConsecutiveToken() throws Exception {
         Lease first = locks.acquire(SEAT);
         CompletableFuture<Lease> next = locks.acquireAsync(SEAT, LockOptions.defaults());
 
@@ -140,7 +140,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void frameAllowsReentryWithSameToken() throws Exception {
+    void nestedAcquisitionReentersWithSameToken() throws Exception {
         locks.run(SEAT, outer -> {
             try (Lease inner = locks.tryAcquire(SEAT, NO_WAIT).orElseThrow()) {
                 assertThat(inner.token()).isEqualTo(outer.token());
@@ -155,7 +155,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void grantEndsWhenLastHandleIsClosed() throws Exception {
+    void lockIsReleasedWhenLastHandleIsClosed() throws Exception {
         Lease first = locks.acquire(SEAT);
         Lease second = first.reenter();
         first.close();
@@ -209,7 +209,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void frameMustBeClosedOnItsOwnThread() throws Exception {
+    void leaseFrameMustBeClosedByThreadThatOpenedIt() throws Exception {
         try (Lease lease = locks.acquire(SEAT)) {
             LeaseFrame frame = lease.enter();
             assertThatThrownBy(() -> runOnNewThread(frame::close).get())
@@ -340,7 +340,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void interruptOnLossReachesBodyAndIsCleared() {
+    void leaseLossInterruptsBodyAndClearsFlagAfterwards() {
         LockOptions shortOptions = LockOptions.defaults()
                 .withLease(Duration.ofMillis(50))
                 .withRenew(false)
@@ -383,7 +383,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void managerRefusesBeyondItsLimits() throws Exception {
+    void requestsBeyondManagerLimitsAreRefused() throws Exception {
         try (DistributedLockManager limitedManager =
                 new LockManagerBuilder().maximumWaiting(1).maximumResources(2).build()) {
             Lease held = limitedManager.acquire(Resource.named("one"));
@@ -453,8 +453,8 @@ class InThisJvmTests {
                         activeHolders.decrementAndGet();
                     });
                     done.complete(null);
-                } catch (InterruptedException | RuntimeException failed) {
-                    done.completeExceptionally(failed);
+                } catch (InterruptedException | RuntimeException failure) {
+                    done.completeExceptionally(failure);
                 }
             });
             futures.add(done);
@@ -467,7 +467,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void manyNamesLeaveLittleStateBehind() throws Exception {
+    void releasedLocksDoNotAccumulateState() throws Exception {
         var time = new io.coordination.runtime.SystemTimeSource();
         LocalLeaseStore store = new LocalLeaseStore(time);
         try (DistributedLockManager manager =
@@ -539,8 +539,8 @@ class InThisJvmTests {
                     try {
                         work.run();
                         done.complete(null);
-                    } catch (Throwable failed) {
-                        done.completeExceptionally(failed);
+                    } catch (Throwable failure) {
+                        done.completeExceptionally(failure);
                     }
                 })
                 .start();

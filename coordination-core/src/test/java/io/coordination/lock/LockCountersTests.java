@@ -44,7 +44,7 @@ class LockCountersTests {
     }
 
     @Test
-    void whenIdleCompletesTheNextTimeManagerIsIdle() {
+    void whenIdleCompletesOnceLastResourceIsRemoved() {
         assertThat(counters.whenIdle()).isCompleted();
         counters.onResourceAdded();
         var first = counters.whenIdle();

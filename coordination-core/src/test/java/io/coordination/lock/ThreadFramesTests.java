@@ -12,7 +12,7 @@ class ThreadFramesTests {
     private record OpenFrame(Lease lease, LeaseFrame frame) {}
 
     @Test
-    void framesMayBeClosedInAnyOrder() throws InterruptedException {
+    void leaseFramesCanBeClosedInAnyOrder() throws InterruptedException {
         SplittableRandom random = new SplittableRandom(1);
         List<OpenFrame> open = new ArrayList<>();
         LockOptions noWait = LockOptions.defaults().withWaitAtMost(Duration.ZERO);

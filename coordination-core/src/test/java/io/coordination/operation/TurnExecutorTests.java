@@ -94,7 +94,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void timeoutIsReportedBeforeBodyEndsAndRollbackAfter() throws Exception {
+    void timeoutIsReportedImmediatelyButRollbackWaitsForBody() throws Exception {
         // The clock does not advance until the body has started
         AtomicLong micros = new AtomicLong();
         try (AtomicOperationExecutor timedExecutor = new OperationExecutorBuilder()
@@ -141,7 +141,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void waitingOperationLendsItsExecutionSlot() throws Exception {
+    void waitingOperationYieldsItsExecutionSlot() throws Exception {
         String result = executor.execute(Operation.of("outer", context -> {
             OperationHandle<String> inner =
                     executor.submit(Operation.of("inner", inside -> "inner").withId("a"));

@@ -15,7 +15,7 @@ class DataDirectoryTests {
     Path tempDir;
 
     @Test
-    void storedBoundSurvivesRestart() {
+    void tokenCeilingSurvivesRestart() {
         try (DataDirectory directory = open("box-a")) {
             assertThat(directory.stored()).isZero();
             assertThat(directory.raise(1_000)).isCompleted();
@@ -81,7 +81,7 @@ class DataDirectoryTests {
     }
 
     @Test
-    void raiseFailsIfBoundCannotBeStored() throws IOException {
+    void raiseFailsIfCeilingCannotBeStored() throws IOException {
         try (DataDirectory directory = open("box-a")) {
             // Block the path of the temporary file that is written first
             Files.createDirectories(tempDir.resolve("token-ceiling.new").resolve("full"));

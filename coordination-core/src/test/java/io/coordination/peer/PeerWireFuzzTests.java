@@ -12,7 +12,7 @@ class PeerWireFuzzTests {
 
     private static final int MESSAGE_COUNT = 512;
 
-    private final WireFuzzer fuzz =
+    private final WireFuzzer fuzzer =
             new WireFuzzer(body -> PeerWire.encode(PeerWire.decode(WireSamples.BOX_A, "box-b", body)));
 
     @Test
@@ -23,11 +23,11 @@ class PeerWireFuzzTests {
         while (messages.size() < MESSAGE_COUNT) {
             messages.add(PeerWire.encode(new RandomMessages(random.nextLong()).next()));
         }
-        fuzz.fuzzWithMutations(messages);
+        fuzzer.fuzzWithMutations(messages);
     }
 
     @Test
     void maliciousInputsAreRejectedCheaply() {
-        fuzz.assertHostileInputsRejected(WireSampleFiles.of(PeerWireFuzzTests.class, "wire-nasty.txt"));
+        fuzzer.assertMaliciousInputsRejected(WireSampleFiles.of(PeerWireFuzzTests.class, "wire-nasty.txt"));
     }
 }

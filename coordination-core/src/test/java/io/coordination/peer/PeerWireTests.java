@@ -30,14 +30,14 @@ class PeerWireTests {
 
     private static final ProcessId BOX_A = WireSamples.BOX_A;
     private static final Resource SEAT = Resource.of("seat", "A-12");
-    private static final Moment STAMP = new Moment(5, 5);
+    private static final Moment TIMESTAMP = new Moment(5, 5);
     private static final Duration LEASE = Duration.ofSeconds(10);
 
     @Test
     void messagesSurviveRoundTrip() throws MalformedMessageException {
         for (long seed = 0; seed < 100; seed++) {
             RandomMessages messages = new RandomMessages(seed);
-            for (int kind = 0; kind < messages.kinds(); kind++) {
+            for (int kind = 0; kind < messages.kindCount(); kind++) {
                 for (int i = 0; i < 5; i++) {
                     Envelope sent = messages.next(kind);
                     assertThat(decode(sent, PeerWire.encode(sent)))
@@ -54,15 +54,15 @@ class PeerWireTests {
         collectMessageTypes(PeerMessage.class, kinds);
         assertThat(PeerWire.KINDS).doesNotHaveDuplicates();
         assertThat(new HashSet<Class<?>>(PeerWire.KINDS)).isEqualTo(kinds);
-        assertThat(new RandomMessages(0).kinds()).isEqualTo(kinds.size());
+        assertThat(new RandomMessages(0).kindCount()).isEqualTo(kinds.size());
     }
 
     @Test
     void encodingIsIndependentOfMapOrder() {
         Map<String, Long> sorted = new TreeMap<>(Map.of("a", 1L, "b", 2L, "c", 3L));
         Map<String, Long> reversed = new TreeMap<String, Long>(sorted).descendingMap();
-        assertThat(encode(new Stale(SEAT, STAMP, new Standing(reversed, 7))))
-                .isEqualTo(encode(new Stale(SEAT, STAMP, new Standing(sorted, 7))));
+        assertThat(encode(new Stale(SEAT, TIMESTAMP, new Standing(reversed, 7))))
+                .isEqualTo(encode(new Stale(SEAT, TIMESTAMP, new Standing(sorted, 7))));
     }
 
     /** Verifies the sizes documented in {@code docs/wire.md}. */
@@ -77,14 +77,14 @@ class PeerWireTests {
 
     @Test
     void longOrInvalidReasonIsTruncatedOrSanitized() throws MalformedMessageException {
-        String key = "\uD83D\uDD11";
-        assertThat(reason("x".repeat(5_000)))
+        String emoji = "\uD83D\uDD11";
+        assertThat(roundTripReason("x".repeat(5_000)))
                 .hasSize(MessageWriter.MAX_REASON_LENGTH)
                 .endsWith("xxx...");
-        assertThat(reason("x".repeat(MessageWriter.MAX_REASON_LENGTH)))
+        assertThat(roundTripReason("x".repeat(MessageWriter.MAX_REASON_LENGTH)))
                 .isEqualTo("x".repeat(MessageWriter.MAX_REASON_LENGTH));
-        assertThat(reason(key.repeat(3_000))).endsWith(key + "?...");
-        assertThat(reason(key + " and half: \uD83D, \uDD11")).isEqualTo(key + " and half: ?, ?");
+        assertThat(roundTripReason(emoji.repeat(3_000))).endsWith(emoji + "?...");
+        assertThat(roundTripReason(emoji + " and half: \uD83D, \uDD11")).isEqualTo(emoji + " and half: ?, ?");
     }
 
     @Test
@@ -95,28 +95,30 @@ class PeerWireTests {
         }
         PeerGroup group = new PeerGroup(List.copyOf(voters), LEASE, LEASE, true);
         String reason = "x".repeat(500) + group.inWords();
-        assertThat(reason(reason)).isEqualTo(reason);
+        assertThat(roundTripReason(reason)).isEqualTo(reason);
     }
 
     @Test
     void valuesThatReadersWouldRejectAreNotWritten() {
         Ticket ownTicket = new Ticket(4, BOX_A);
-        assertNotEncodable(createAsk(STAMP, new Ticket(4, new ProcessId("box-c", 1)), 6, LEASE), "ticket of box-c/1");
+        assertNotEncodable(
+                createAsk(TIMESTAMP, new Ticket(4, new ProcessId("box-c", 1)), 6, LEASE), "ticket of box-c/1");
         assertNotEncodable(createAsk(new Moment(-1, 0), ownTicket, 6, LEASE), "but is -1");
-        assertNotEncodable(createAsk(STAMP, ownTicket, -1, LEASE), "The base -1");
+        assertNotEncodable(createAsk(TIMESTAMP, ownTicket, -1, LEASE), "The base -1");
         assertNotEncodable(
-                createAsk(STAMP, ownTicket, MessageWriter.MAX_BASE + 1, LEASE), "is out of range for a token");
-        assertNotEncodable(createAsk(STAMP, ownTicket, 6, Duration.ofNanos(-1)), "PT-0.000000001S");
+                createAsk(TIMESTAMP, ownTicket, MessageWriter.MAX_BASE + 1, LEASE), "is out of range for a token");
+        assertNotEncodable(createAsk(TIMESTAMP, ownTicket, 6, Duration.ofNanos(-1)), "PT-0.000000001S");
         assertNotEncodable(
-                createAsk(STAMP, ownTicket, 6, MessageWriter.MAX_DURATION.plusNanos(1)), "A duration to be sent");
-        assertNotEncodable(createAsk(STAMP, ownTicket, 6, Duration.ofSeconds(Long.MAX_VALUE)), "A duration to be sent");
-        assertNotEncodable(new Free(SEAT, STAMP, "half \uD83D"), "unpaired surrogate");
-        assertNotEncodable(new Free(SEAT, STAMP, "x".repeat(129)), "but has 129");
+                createAsk(TIMESTAMP, ownTicket, 6, MessageWriter.MAX_DURATION.plusNanos(1)), "A duration to be sent");
+        assertNotEncodable(
+                createAsk(TIMESTAMP, ownTicket, 6, Duration.ofSeconds(Long.MAX_VALUE)), "A duration to be sent");
+        assertNotEncodable(new Free(SEAT, TIMESTAMP, "half \uD83D"), "unpaired surrogate");
+        assertNotEncodable(new Free(SEAT, TIMESTAMP, "x".repeat(129)), "but has 129");
         Map<String, Long> tooManyVoters = new TreeMap<>();
         for (int i = 0; i <= PeerGroup.MAX_VOTERS; i++) {
             tooManyVoters.put("voter-" + i, 1L);
         }
-        assertNotEncodable(new Stale(SEAT, STAMP, new Standing(tooManyVoters, 0)), "but is 16");
+        assertNotEncodable(new Stale(SEAT, TIMESTAMP, new Standing(tooManyVoters, 0)), "but is 16");
     }
 
     @Test
@@ -162,15 +164,15 @@ class PeerWireTests {
         }
     }
 
-    private static Ask createAsk(Moment stamp, Ticket ticket, long tokenBase, Duration lease) {
-        return new Ask(SEAT, stamp, ticket, tokenBase, lease, false, false);
+    private static Ask createAsk(Moment timestamp, Ticket ticket, long tokenBase, Duration lease) {
+        return new Ask(SEAT, timestamp, ticket, tokenBase, lease, false, false);
     }
 
     private static int encodedSize(String sample) {
         return PeerWire.encode(WireSamples.named(sample)).length();
     }
 
-    private static String reason(String reason) throws MalformedMessageException {
+    private static String roundTripReason(String reason) throws MalformedMessageException {
         Envelope sent = envelope(new Refused(reason));
         return ((Refused) decode(sent, PeerWire.encode(sent)).message()).reason();
     }

@@ -19,7 +19,7 @@ class PeerWireVersionTests {
             WireSampleFiles.of(PeerWireVersionTests.class, "wire-version-1.txt");
 
     @Test
-    void messagesAreWrittenAsVersion1() {
+    void messagesAreEncodedAsVersion1() {
         Map<String, Body> written = new TreeMap<>();
         WireSamples.all().forEach((name, envelope) -> written.put(name, PeerWire.encode(envelope)));
         WireSampleFiles.assertWrittenAsReleased(written, VERSION_1);
@@ -31,7 +31,7 @@ class PeerWireVersionTests {
     }
 
     @Test
-    void version1IsRead() throws MalformedMessageException {
+    void version1MessagesAreDecoded() throws MalformedMessageException {
         for (Map.Entry<String, Body> recorded : VERSION_1.entrySet()) {
             Envelope sample = WireSamples.named(recorded.getKey());
             assertThat(PeerWire.decode(sample.from(), sample.to(), recorded.getValue()))

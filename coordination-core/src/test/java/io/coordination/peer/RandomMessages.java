@@ -48,7 +48,7 @@ final class RandomMessages {
         this.from = randomProcess();
     }
 
-    int kinds() {
+    int kindCount() {
         return kinds.size();
     }
 
@@ -100,7 +100,7 @@ final class RandomMessages {
     }
 
     private Wanted randomWanted() {
-        return new Wanted(randomResource(), randomMoment(), randomStanding(), ticket());
+        return new Wanted(randomResource(), randomMoment(), randomStanding(), randomTicket());
     }
 
     private Read randomRead() {
@@ -117,25 +117,25 @@ final class RandomMessages {
                 randomNonNegative(Long.MAX_VALUE),
                 randomStanding(),
                 randomBoolean(),
-                randomBoolean() ? incarnations() : null,
+                randomBoolean() ? randomIncarnations() : null,
                 (int) randomNonNegative(parts - 1),
                 parts,
                 leases);
     }
 
     private Refused randomRefused() {
-        return new Refused(text(0, randomBoolean() ? 80 : MessageWriter.MAX_REASON_LENGTH));
+        return new Refused(randomText(0, randomBoolean() ? 80 : MessageWriter.MAX_REASON_LENGTH));
     }
 
     private KnownLease randomLease() {
         ProcessId owner = randomProcessOrNull();
-        Ticket ticket = owner != null && randomBoolean() ? new Ticket(randomLong(), owner) : ticket();
+        Ticket ticket = owner != null && randomBoolean() ? new Ticket(randomLong(), owner) : randomTicket();
         return new KnownLease(randomResource(), owner, randomMoment(), ticket, randomDuration());
     }
 
     private Resource randomResource() {
         int nameLength = 1 + (int) randomNonNegative(Resource.LONGEST - 1);
-        return Resource.of(text(1, nameLength), text(0, Resource.LONGEST - nameLength));
+        return Resource.of(randomText(1, nameLength), randomText(0, Resource.LONGEST - nameLength));
     }
 
     private @Nullable ProcessId randomProcessOrNull() {
@@ -145,10 +145,10 @@ final class RandomMessages {
     private ProcessId randomProcess() {
         return from != null && random.nextInt(4) == 0
                 ? from
-                : new ProcessId(text(1, ProcessId.LONGEST_NODE_ID), randomNonNegative(Long.MAX_VALUE));
+                : new ProcessId(randomText(1, ProcessId.LONGEST_NODE_ID), randomNonNegative(Long.MAX_VALUE));
     }
 
-    private Ticket ticket() {
+    private Ticket randomTicket() {
         return new Ticket(randomLong(), randomProcess());
     }
 
@@ -157,10 +157,10 @@ final class RandomMessages {
     }
 
     private Standing randomStanding() {
-        return new Standing(incarnations(), randomTokenBase());
+        return new Standing(randomIncarnations(), randomTokenBase());
     }
 
-    private Map<String, Long> incarnations() {
+    private Map<String, Long> randomIncarnations() {
         Map<String, Long> incarnations = new HashMap<>();
         for (int remaining = (int) randomNonNegative(PeerGroup.MAX_VOTERS); remaining > 0; remaining--) {
             incarnations.put(randomProcess().nodeId(), randomNonNegative(Long.MAX_VALUE));
@@ -194,7 +194,7 @@ final class RandomMessages {
     }
 
     /** Returns a random string, which starts with a visible character unless it may be empty. */
-    private String text(int min, int max) {
+    private String randomText(int min, int max) {
         int length = min + (int) randomNonNegative(max - min);
         StringBuilder text = new StringBuilder(min == 0 ? "" : "x");
         while (text.length() < length) {

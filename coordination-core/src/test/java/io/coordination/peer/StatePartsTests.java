@@ -68,18 +68,18 @@ class StatePartsTests {
                 .sum();
     }
 
-    private static List<KnownLease> leases(int count, IntFunction<KnownLease> lease) {
-        return IntStream.range(0, count).mapToObj(lease).toList();
+    private static List<KnownLease> leases(int count, IntFunction<KnownLease> leaseFactory) {
+        return IntStream.range(0, count).mapToObj(leaseFactory).toList();
     }
 
     private static KnownLease typicalLease(int i) {
         ProcessId owner = new ProcessId("box-a", 1_783_000_000_000L);
-        Moment echo = new Moment(7_300_000_123_456L, 1_783_000_000_000_000L);
+        Moment requestTimestamp = new Moment(7_300_000_123_456L, 1_783_000_000_000_000L);
         return new KnownLease(
                 Resource.of("seat", "A-" + i),
                 owner,
-                echo,
-                new Ticket(echo.micros() - 40, owner),
+                requestTimestamp,
+                new Ticket(requestTimestamp.micros() - 40, owner),
                 Duration.ofSeconds(7));
     }
 

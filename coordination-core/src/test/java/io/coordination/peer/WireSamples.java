@@ -36,7 +36,7 @@ final class WireSamples {
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
     /** Two hours after the process started. */
-    private static final Moment STAMP = new Moment(7_300_000_123_456L, BASE_TIME_MICROS);
+    private static final Moment TIMESTAMP = new Moment(7_300_000_123_456L, BASE_TIME_MICROS);
 
     private static final Duration LEASE = Duration.ofSeconds(10);
     private static final Ticket TICKET = new Ticket(BASE_TIME_MICROS - 40, BOX_A);
@@ -47,31 +47,38 @@ final class WireSamples {
     private static final SortedMap<String, Envelope> ALL = new TreeMap<>();
 
     static {
-        addFromA("ask, first", Envelope.ANY, new Ask(SEAT, STAMP, TICKET, TOKEN_BASE, LEASE, false, false));
+        addFromA("ask, first", Envelope.ANY, new Ask(SEAT, TIMESTAMP, TICKET, TOKEN_BASE, LEASE, false, false));
         addFromA(
                 "ask, held",
                 Envelope.ANY,
-                new Ask(SEAT, stampPlusMillis(3_333), TICKET, TOKEN_BASE, LEASE, true, false));
+                new Ask(SEAT, timestampPlusMillis(3_333), TICKET, TOKEN_BASE, LEASE, true, false));
         addFromA(
-                "ask, yields", Envelope.ANY, new Ask(SEAT, stampPlusMillis(2), TICKET, TOKEN_BASE, LEASE, false, true));
-        addFromA("free", Envelope.ANY, new Free(SEAT, stampPlusMillis(800), null));
-        addFromA("free, for another", Envelope.ANY, new Free(SEAT, stampPlusMillis(800), "box-c"));
-        addFromB("grant", new Grant(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), TOKEN_BASE, false));
-        addFromB("grant, others wait", new Grant(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), TOKEN_BASE, true));
+                "ask, yields",
+                Envelope.ANY,
+                new Ask(SEAT, timestampPlusMillis(2), TICKET, TOKEN_BASE, LEASE, false, true));
+        addFromA("free", Envelope.ANY, new Free(SEAT, timestampPlusMillis(800), null));
+        addFromA("free, for another", Envelope.ANY, new Free(SEAT, timestampPlusMillis(800), "box-c"));
+        addFromB("grant", new Grant(SEAT, TIMESTAMP, new Standing(VOTERS, TOKEN_BASE), TOKEN_BASE, false));
+        addFromB("grant, others wait", new Grant(SEAT, TIMESTAMP, new Standing(VOTERS, TOKEN_BASE), TOKEN_BASE, true));
         addFromB(
                 "queued, behind the voter itself",
-                new Queued(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE - 9), Duration.ofMillis(9_876), BOX_B, true));
+                new Queued(
+                        SEAT, TIMESTAMP, new Standing(VOTERS, TOKEN_BASE - 9), Duration.ofMillis(9_876), BOX_B, true));
         addFromB(
                 "queued, behind another",
-                new Queued(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE - 9), Duration.ofMillis(9_876), BOX_C, false));
-        addFromB("queued, behind nobody", new Queued(SEAT, STAMP, new Standing(VOTERS, 0), Duration.ZERO, null, false));
-        addFromB("stale", new Stale(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE + 70)));
+                new Queued(
+                        SEAT, TIMESTAMP, new Standing(VOTERS, TOKEN_BASE - 9), Duration.ofMillis(9_876), BOX_C, false));
+        addFromB(
+                "queued, behind nobody",
+                new Queued(SEAT, TIMESTAMP, new Standing(VOTERS, 0), Duration.ZERO, null, false));
+        addFromB("stale", new Stale(SEAT, TIMESTAMP, new Standing(VOTERS, TOKEN_BASE + 70)));
         addFromB(
                 "wanted",
-                new Wanted(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS - 60, BOX_C)));
+                new Wanted(
+                        SEAT, TIMESTAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS - 60, BOX_C)));
         addFromB(
                 "wanted by the voter",
-                new Wanted(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS, BOX_B)));
+                new Wanted(SEAT, TIMESTAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS, BOX_B)));
         addFromA("read", Envelope.ANY, new Read(3));
         addFromB("state, empty", new State(3, new Standing(VOTERS, 0), false, null, 0, 1, List.of()));
         addFromB(
@@ -87,17 +94,17 @@ final class WireSamples {
                         1,
                         3,
                         List.of(
-                                new KnownLease(SEAT, BOX_A, STAMP, TICKET, Duration.ofMillis(7_000)),
+                                new KnownLease(SEAT, BOX_A, TIMESTAMP, TICKET, Duration.ofMillis(7_000)),
                                 new KnownLease(
                                         Resource.named("report"),
                                         BOX_B,
-                                        stampPlusMillis(-100),
+                                        timestampPlusMillis(-100),
                                         new Ticket(BASE_TIME_MICROS - 200_000, BOX_B),
                                         Duration.ofNanos(1)),
                                 new KnownLease(
                                         Resource.of("Sitz", "Empore, 3. Reihe, Stuhl für 界"),
                                         null,
-                                        stampPlusMillis(-9_000),
+                                        timestampPlusMillis(-9_000),
                                         new Ticket(BASE_TIME_MICROS - 9_100_000, BOX_C),
                                         Duration.ofMillis(900)))));
         addFromB("refused", new Refused("box-b refuses: the queue for \"seat\" [A-12] is full"));
@@ -152,7 +159,7 @@ final class WireSamples {
         ALL.put(name, new Envelope(BOX_A, "box-b", incarnation, -1, message));
     }
 
-    private static Moment stampPlusMillis(long millis) {
-        return new Moment(STAMP.nanos() + millis * 1_000_000, STAMP.micros() + millis * 1_000);
+    private static Moment timestampPlusMillis(long millis) {
+        return new Moment(TIMESTAMP.nanos() + millis * 1_000_000, TIMESTAMP.micros() + millis * 1_000);
     }
 }

@@ -35,13 +35,13 @@ class TlsSessionTests {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 5_000, Integer.MAX_VALUE})
-    void bytesArriveRegardlessOfRecordFragmentation(int piece) throws SSLException {
-        chunkSize = piece;
-        byte[] payload = new byte[piece == 1 ? 2_000 : 70_000];
-        new SplittableRandom(piece).nextBytes(payload);
+    void bytesArriveRegardlessOfRecordFragmentation(int fragmentSize) throws SSLException {
+        chunkSize = fragmentSize;
+        byte[] payload = new byte[fragmentSize == 1 ? 2_000 : 70_000];
+        new SplittableRandom(fragmentSize).nextBytes(payload);
 
         client.write(ByteBuffer.wrap(payload));
-        server.write(text("before the handshake"));
+        server.write(toBuffer("before the handshake"));
         exchange();
 
         assertThat(receivedByServer.toByteArray()).isEqualTo(payload);
@@ -56,8 +56,8 @@ class TlsSessionTests {
         } else {
             server = new ProcessKey().forPeer(clientKey.fingerprint(), null).open(impostor);
         }
-        client.write(text("from the client"));
-        server.write(text("from the server"));
+        client.write(toBuffer("from the client"));
+        server.write(toBuffer("from the server"));
 
         assertThatExceptionOfType(SSLException.class).isThrownBy(this::exchange).withMessageContaining("registered");
         assertThat(receivedByClient.size() + receivedByServer.size()).isZero();
@@ -84,7 +84,7 @@ class TlsSessionTests {
     @Test
     void keysAreUpdatedWhileBytesAreInFlight() throws SSLException {
         exchange();
-        server.write(text("old "));
+        server.write(toBuffer("old "));
         ByteBuffer inFlight = copy(server.drain());
 
         client.updateKeys();
@@ -93,8 +93,8 @@ class TlsSessionTests {
         assertThat(response.remaining()).as("the server's own update").isPositive();
         receivedByClient.writeBytes(copy(client.read(inFlight)).array());
         assertThat(client.read(response).remaining()).isZero();
-        server.write(text("new"));
-        client.write(text("new"));
+        server.write(toBuffer("new"));
+        client.write(toBuffer("new"));
         exchange();
 
         assertThat(receivedByClient).hasToString("old new");
@@ -130,9 +130,9 @@ class TlsSessionTests {
     private void transfer(TlsSession from, TlsSession to, ByteArrayOutputStream received) throws SSLException {
         ByteBuffer records = from.drain();
         while (records.hasRemaining()) {
-            byte[] piece = new byte[Math.min(chunkSize, records.remaining())];
-            records.get(piece);
-            received.writeBytes(copy(to.read(ByteBuffer.wrap(piece))).array());
+            byte[] chunk = new byte[Math.min(chunkSize, records.remaining())];
+            records.get(chunk);
+            received.writeBytes(copy(to.read(ByteBuffer.wrap(chunk))).array());
         }
     }
 
@@ -140,7 +140,7 @@ class TlsSessionTests {
         return ByteBuffer.allocate(bytes.remaining()).put(bytes).flip();
     }
 
-    private static ByteBuffer text(String text) {
+    private static ByteBuffer toBuffer(String text) {
         return ByteBuffer.wrap(text.getBytes(UTF_8));
     }
 }

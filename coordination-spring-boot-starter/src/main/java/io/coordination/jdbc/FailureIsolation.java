@@ -40,9 +40,9 @@ final class FailureIsolation {
 
     /** Returns a completed future for each request. The statements must be safe to repeat. */
     <R, A> List<CompletableFuture<A>> run(
-            List<R> requests, Function<R, Resource> resource, Function<List<R>, List<A>> statements) {
+            List<R> requests, Function<R, Resource> resourceOf, Function<List<R>, List<A>> statements) {
         List<Request<R, A>> allRequests = requests.stream()
-                .map(request -> new Request<>(request, resource.apply(request), new CompletableFuture<A>()))
+                .map(request -> new Request<>(request, resourceOf.apply(request), new CompletableFuture<A>()))
                 .toList();
         try {
             List<Request<R, A>> remaining = rejectBlocked(

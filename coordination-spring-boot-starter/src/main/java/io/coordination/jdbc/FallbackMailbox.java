@@ -38,7 +38,7 @@ public final class FallbackMailbox implements Mailbox {
     /** How long an announcement remains valid. Matches the timeout of an unresponsive link. */
     private static final long ANNOUNCEMENT_LIFETIME = TimeUnit.SECONDS.toNanos(10);
 
-    private static final int MAXIMUM_READERS = 512;
+    private static final int MAX_READERS = 512;
 
     private final PostgresMailbox notifications;
     private final NotificationStatus status;
@@ -106,7 +106,7 @@ public final class FallbackMailbox implements Mailbox {
     }
 
     private void addReader(String address) {
-        if (tableReaders.size() < MAXIMUM_READERS || tableReaders.containsKey(address)) {
+        if (tableReaders.size() < MAX_READERS || tableReaders.containsKey(address)) {
             tableReaders.put(address, System.nanoTime());
         }
     }
@@ -114,7 +114,7 @@ public final class FallbackMailbox implements Mailbox {
     @Override
     public void send(List<Packet> packets) {
         // A reply that arrives before this instance is listening would be lost
-        status.awaitFirstTest();
+        status.awaitFirstProbe();
         long now = System.nanoTime();
         tableReaders.values().removeIf(announcedAt -> now - announcedAt > ANNOUNCEMENT_LIFETIME);
         if (status.isDelivering()) {
@@ -165,7 +165,7 @@ public final class FallbackMailbox implements Mailbox {
     /** Always returns true, because notifications may stop. Runs no statement while notifications are arriving. */
     @Override
     public boolean poll() {
-        status.awaitFirstTest();
+        status.awaitFirstProbe();
         if (status.isDelivering()) {
             mayHaveOldRows = true;
             return true;

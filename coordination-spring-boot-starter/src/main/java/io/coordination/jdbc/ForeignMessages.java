@@ -53,7 +53,7 @@ final class ForeignMessages {
 
     boolean accept(String topic, ProcessId sender, MessageId id, Body payload) {
         boolean isDurable = Envelope.isDurable(id);
-        if (isDurable && tables.runWithoutTransaction(statements -> find(statements, "", sender.toString())) >= 0) {
+        if (isDurable && tables.runWithoutTransaction(statements -> readMark(statements, "", sender.toString())) >= 0) {
             return false;
         }
         return tables.runWithTopicLock(
@@ -66,7 +66,7 @@ final class ForeignMessages {
                                     id.sender().toString(),
                                     id.number()),
                             DurableTables::mapString);
-                    if (find(statements, topic, id.sender().toString()) < id.number()
+                    if (readMark(statements, topic, id.sender().toString()) < id.number()
                             && keys.stream().noneMatch(outbox.keys::isLogged)) {
                         statements.execute(tables.appendSql(
                                 statements.dialect, tables.id(topic, id.toString()), topic, id, payload, null));
@@ -80,14 +80,14 @@ final class ForeignMessages {
      * The messages of one topic and sender in the outbox, with their highest number. The sender is null for unnumbered
      * messages.
      */
-    private record OutboxBacklog(String topic, @Nullable String sender, long highest) {}
+    private record OutboxBacklog(String topic, @Nullable String sender, long highestNumber) {}
 
     void adopt(ProcessId owner, Set<String> logOnlyTopics) {
-        Sql find = new Sql("select topic, sender, max(message_number) from " + outbox.table.name() + " where ")
+        Sql backlogQuery = new Sql("select topic, sender, max(message_number) from " + outbox.table.name() + " where ")
                 .add(unloggedCondition(owner))
                 .add(" group by topic, sender order by topic, case when sender is null then 1 else 0 end, sender");
         List<OutboxBacklog> backlogs = tables.runInBulkTransaction(statements -> statements.query(
-                find, (row, index) -> new OutboxBacklog(row.getString(1), row.getString(2), row.getLong(3))));
+                backlogQuery, (row, index) -> new OutboxBacklog(row.getString(1), row.getString(2), row.getLong(3))));
         for (OutboxBacklog backlog : backlogs) {
             Function<Statements, Boolean> adoption = statements -> {
                 adopt(statements, owner, backlog, logOnlyTopics);
@@ -105,13 +105,13 @@ final class ForeignMessages {
     private void adopt(Statements statements, ProcessId owner, OutboxBacklog backlog, Set<String> logOnlyTopics) {
         String table = outbox.table.name();
         String sender = backlog.sender();
-        long mark = sender == null ? -1 : find(statements, backlog.topic(), sender);
+        long mark = sender == null ? -1 : readMark(statements, backlog.topic(), sender);
         Sql rows = unloggedCondition(owner)
                 .add(" and topic = ? and ", backlog.topic())
                 .add(
                         sender == null
                                 ? new Sql("sender is null")
-                                : new Sql("sender = ? and message_number <= ?", sender, backlog.highest()));
+                                : new Sql("sender = ? and message_number <= ?", sender, backlog.highestNumber()));
         statements.execute(new Sql(
                         "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") select id, ?, 0, ",
                         tables.topicId(backlog.topic()))
@@ -130,8 +130,8 @@ final class ForeignMessages {
                         " and (coalesce(message_number, 0) <= ? or exists (select 1 from " + tables.log
                                 + " l where l.id = " + table + ".id))",
                         mark));
-        if (sender != null && backlog.highest() > mark) {
-            storeMark(statements, "SENDER", backlog.topic(), sender, backlog.highest());
+        if (sender != null && backlog.highestNumber() > mark) {
+            storeMark(statements, "SENDER", backlog.topic(), sender, backlog.highestNumber());
         }
     }
 
@@ -141,7 +141,7 @@ final class ForeignMessages {
     }
 
     /** Returns the number stored for the topic and process, or -1 if there is no row. */
-    private long find(Statements statements, String topic, String process) {
+    private long readMark(Statements statements, String topic, String process) {
         Sql sql = new Sql("select log_position from " + tables.cursor + " where id = ?", tables.id(topic, process));
         return statements.queryNow(sql, DurableTables::mapLong).stream()
                 .findFirst()
@@ -152,7 +152,7 @@ final class ForeignMessages {
         String id = tables.id(topic, process);
         String now = statements.dialect.now();
         statements.execute(
-                find(statements, topic, process) >= 0
+                readMark(statements, topic, process) >= 0
                         ? new Sql(
                                 "update " + tables.cursor + " set log_position = ?, seen_at = " + now + " where id = ?",
                                 number,

@@ -8,9 +8,9 @@ import org.springframework.jdbc.core.JdbcOperations;
 /** The dialect for H2, in any compatibility mode except Oracle. */
 record H2Dialect() implements Dialect {
 
-    private static final String CHANGES = TakeRules.assignments("held.", "asked.$1");
+    private static final String UPDATE_ASSIGNMENTS = TakeRules.assignments("held.", "asked.$1");
 
-    private static final String CLAIM =
+    private static final String CLAIM_PARAMETERS =
             "cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as bigint), cast(? as varchar)";
 
     /** Uses {@code datediff}, because H2 extracts the epoch with a slow decimal division. */
@@ -44,11 +44,12 @@ record H2Dialect() implements Dialect {
 
     @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        String row = "(" + rules.row(CLAIM, now(), "cast(? as bigint)") + ")";
+        String row = "(" + rules.row(CLAIM_PARAMETERS, now(), "cast(? as bigint)") + ")";
         Sql merge = new Sql("select " + LeaseRow.columns(now()) + " from final table (merge into " + rules.table()
                         + " as held using (values ")
                 .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
-                .add(") as asked " + rules.columns() + " on held.id = asked.id when matched then update set " + CHANGES
+                .add(") as asked " + rules.columns() + " on held.id = asked.id when matched then update set "
+                        + UPDATE_ASSIGNMENTS
                         + " when not matched then insert " + rules.columns() + " values "
                         + rules.columns().replaceAll("\\w+", "asked.$0") + ")");
         return query(jdbc, merge, LeaseRow::mapRow);

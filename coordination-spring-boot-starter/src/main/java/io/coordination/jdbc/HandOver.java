@@ -20,7 +20,7 @@ record HandOver(
         boolean releasedByHolder,
         boolean isFree,
         String next,
-        int othersWait,
+        int waiterState,
         @Nullable String wakeTarget) {
 
     /** @param queue the waiting tickets, in any order */

@@ -60,7 +60,7 @@ public final class InboxCleanup {
         this.self = self;
         this.members = members;
         this.tables = inbox.highWaterMarks().stream()
-                .map(numbers -> new LastUseRows(numbers, application, cluster))
+                .map(marks -> new LastUseRows(marks, application, cluster))
                 .toList();
     }
 

@@ -40,25 +40,26 @@ final class JdbcCursors implements Cursors {
     public List<TopicProgress> queryProgress(String node, Collection<ListenerName> listeners) {
         List<String> ids =
                 listeners.stream().map(listener -> tables.id(listener, node)).toList();
-        List<CursorRow> found = tables.runWithoutTransaction(statements -> {
+        List<CursorRow> cursorRows = tables.runWithoutTransaction(statements -> {
             Dialect dialect = statements.dialect;
             if (!ids.isEmpty()) {
                 statements.execute(new Sql("update " + dialect.tableReferenceById(tables.cursor) + " set seen_at = "
                                 + dialect.now() + " where ")
                         .add(dialect.in("id", ids)));
             }
-            return statements.query(selectCursors(dialect), JdbcCursors::read);
+            return statements.query(selectCursors(dialect), JdbcCursors::mapCursorRow);
         });
-        return groupByTopic(found);
+        return groupByTopic(cursorRows);
     }
 
     /** Builds a single statement, so that a listener's cursor and its deliveries are read from the same snapshot. */
     private Sql selectCursors(Dialect dialect) {
-        String inLog = "(select l.log_position from " + tables.log + " l where l.topic_id = c.id";
-        String firstInLog = " order by l.topic_id, l.log_position limit 1), ";
+        String logPositionSubquery = "(select l.log_position from " + tables.log + " l where l.topic_id = c.id";
+        String firstRowClause = " order by l.topic_id, l.log_position limit 1), ";
         return new Sql(
                 "select c.kind, c.topic, c.listener, c.node, c.log_position, c.seen_at, " + dialect.now() + ", "
-                        + inLog + firstInLog + inLog + " and l.log_position > 0" + firstInLog
+                        + logPositionSubquery + firstRowClause + logPositionSubquery + " and l.log_position > 0"
+                        + firstRowClause
                         + "(select d.log_position from " + tables.delivery
                         + " d where d.listener_id = c.id order by d.listener_id, d.log_position limit 1), "
                         + "(select k.due_at from " + tables.key
@@ -67,7 +68,7 @@ final class JdbcCursors implements Cursors {
                 tables.scope);
     }
 
-    private static CursorRow read(ResultSet row, int index) throws SQLException {
+    private static CursorRow mapCursorRow(ResultSet row, int index) throws SQLException {
         Cursor cursor = new Cursor(
                 Kind.valueOf(row.getString(1)),
                 row.getString(2),
@@ -89,11 +90,8 @@ final class JdbcCursors implements Cursors {
     }
 
     private static List<TopicProgress> groupByTopic(List<CursorRow> rows) {
-        return rows.stream()
-                .collect(Collectors.groupingBy(found -> found.cursor().topic()))
-                .entrySet()
-                .stream()
-                .map(topic -> toProgress(topic.getKey(), topic.getValue()))
+        return rows.stream().collect(Collectors.groupingBy(row -> row.cursor().topic())).entrySet().stream()
+                .map(entry -> toProgress(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
@@ -114,7 +112,7 @@ final class JdbcCursors implements Cursors {
         return tables.runWithTopicLock(
                 topic, tables.startId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
                     List<CursorRow> rows =
-                            statements.queryNow(selectCursors(statements.dialect), JdbcCursors::read).stream()
+                            statements.queryNow(selectCursors(statements.dialect), JdbcCursors::mapCursorRow).stream()
                                     .filter(row -> row.cursor().topic().equals(topic))
                                     .toList();
                     Set<String> existingIds =

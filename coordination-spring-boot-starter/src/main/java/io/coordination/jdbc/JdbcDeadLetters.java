@@ -109,10 +109,10 @@ final class JdbcDeadLetters implements DeadLetterStore {
                     filter.message().number());
         }
         sql.add(filter.id() != null ? "" : " order by scope_id, failed_at").add(" limit ?", maximum);
-        return tables.runWithoutTransaction(statements -> statements.query(sql, JdbcDeadLetters::read));
+        return tables.runWithoutTransaction(statements -> statements.query(sql, JdbcDeadLetters::mapDeadLetter));
     }
 
-    private static StoredDeadLetter read(ResultSet row, int index) throws SQLException {
+    private static StoredDeadLetter mapDeadLetter(ResultSet row, int index) throws SQLException {
         return new StoredDeadLetter(
                 row.getString(1),
                 row.getString(2),

@@ -55,7 +55,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     private final RequestBatcher<JournalQueries.Range, List<StoredStep>> reads;
     private final RequestBatcher<Collection<Resource>, List<String>> lockReads;
-    private final RequestBatcher<JournalChanges.Replacement, Boolean> replacements;
+    private final RequestBatcher<JournalChanges.ProgressUpdate, Boolean> progressUpdates;
     private final RequestBatcher<List<Change>, Boolean> writes;
     private final RequestBatcher<String, Optional<String>> callIdReads;
     private final RequestBatcher<String, Boolean> commitProbes;
@@ -92,15 +92,15 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         reads = new RequestBatcher<>(workers, READ_BATCH_SIZE, queries::findSteps);
         lockReads = new RequestBatcher<>(workers, BATCH_SIZE, queries::findAttemptsHoldingLocks);
         callIdReads = new RequestBatcher<>(workers, BATCH_SIZE, batch -> {
-            Map<String, String> holders = tables.runSeparately(
-                    Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> inserts.holders(statements, batch));
-            return callId -> Optional.ofNullable(holders.get(callId));
+            Map<String, String> stepIdsByCallId = tables.runSeparately(
+                    Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> inserts.queryHolders(statements, batch));
+            return callId -> Optional.ofNullable(stepIdsByCallId.get(callId));
         });
         commitProbes = new RequestBatcher<>(workers, 1, batch -> {
             inserts.awaitEnd(batch.get(0));
             return stepId -> true;
         });
-        replacements = new RequestBatcher<>(workers, READ_BATCH_SIZE, changes::replace);
+        progressUpdates = new RequestBatcher<>(workers, READ_BATCH_SIZE, changes::replace);
         writes = new RequestBatcher<>(workers, BATCH_SIZE, batch -> {
             changes.write(batch.stream().flatMap(List::stream).toList());
             return written -> true;
@@ -177,7 +177,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     @Override
     public boolean replace(String rootId, Progress expected, Progress next) {
-        return replacements.send(new JournalChanges.Replacement(rootId, expected, next));
+        return progressUpdates.send(new JournalChanges.ProgressUpdate(rootId, expected, next));
     }
 
     @Override

@@ -37,7 +37,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
     }
 
     @Override
-    public Snapshot begin(List<String> keys, int maxEarliestKeys, int messages) {
+    public Snapshot begin(List<String> keys, int maxEarliestKeys, int maxMessages) {
         List<Long> cursor = tables.lockCursor(statements, listenerId);
         List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::mapLong);
         List<KeyRow> requestedRows = keys.isEmpty() ? List.of() : queryKeyRows(dialect.in("k.id", keys));
@@ -47,10 +47,10 @@ final class JdbcKeyTransaction implements KeyTransaction {
         Sql after = cursor.isEmpty()
                 ? new Sql("(select log_position from " + tables.cursor + " where id = ?)", listenerId)
                 : new Sql("?", cursor.get(0));
-        List<LogEntry> page = messages == 0
+        List<LogEntry> page = maxMessages == 0
                 ? List.of()
                 : statements.query(
-                        JdbcTopicLog.read(tables, listener.topic(), after, messages), DurableTables::mapLogEntry);
+                        JdbcTopicLog.readSql(tables, listener.topic(), after, maxMessages), DurableTables::mapLogEntry);
         statements.send();
         if (cursor.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener.name() + "\" is not registered.");

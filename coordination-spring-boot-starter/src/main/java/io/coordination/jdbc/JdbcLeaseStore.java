@@ -244,10 +244,10 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         return runner.run(jdbc -> {
             LockRows rows = protocol(jdbc).rows();
             try {
-                Set<String> lockedRows =
+                Set<String> lockedIds =
                         rows.blockedIds(jdbc, candidates.stream().map(rows::id).toList());
                 return candidates.stream()
-                        .filter(resource -> lockedRows.contains(rows.id(resource)))
+                        .filter(resource -> lockedIds.contains(rows.id(resource)))
                         .collect(Collectors.toSet());
             } catch (BadSqlGrammarException skipLockedUnsupported) {
                 // MariaDB before 10.6 and MySQL before 8 do not support SKIP LOCKED

@@ -124,11 +124,11 @@ public final class JdbcOutbox implements Outbox {
                 .mapToObj(i -> parameters(messages.get(i), owner, ids.get(i)))
                 .toList();
         return translateErrors(() -> runner.runInTransaction(jdbc -> {
-            int[] changed = jdbc.batchUpdate(claim, parameters);
+            int[] updateCounts = jdbc.batchUpdate(claim, parameters);
             Set<String> claimed = new HashSet<>();
             Map<String, MessageId> unconfirmed = new HashMap<>();
             for (int i = 0; i < messages.size(); i++) {
-                if (changed[i] > 0) {
+                if (updateCounts[i] > 0) {
                     claimed.add(messages.get(i).key());
                 } else {
                     // A driver may not report update counts for a batch, and an earlier attempt may have committed
@@ -217,11 +217,11 @@ public final class JdbcOutbox implements Outbox {
                 + " order by case when sender is null then 1 else 0 end, sender, message_number, written_at";
         return translateErrors(() -> runner.run(jdbc -> {
             jdbc.setMaxRows(limit);
-            return jdbc.query(sql, (row, number) -> read(row, owner), owner.toString(), table.application());
+            return jdbc.query(sql, (row, number) -> mapRow(row, owner), owner.toString(), table.application());
         }));
     }
 
-    private static Row read(ResultSet row, ProcessId owner) throws SQLException {
+    private static Row mapRow(ResultSet row, ProcessId owner) throws SQLException {
         String sender = row.getString(2);
         return new Row(
                 row.getString(1),

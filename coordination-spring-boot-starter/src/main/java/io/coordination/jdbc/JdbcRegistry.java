@@ -52,10 +52,10 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
                     "update " + table + " set token_base = case when lease_until > " + now + " then token_base else "
                             + now + " end, lease_until = " + now + " + ? where id = ?",
                     micros,
-                    row(id));
+                    rowId(id));
             return renewed > 0
                     ? renewed
-                    : insert(jdbc, row(id), "coordination-instance", details, process.toString(), micros);
+                    : insert(jdbc, rowId(id), "coordination-instance", details, process.toString(), micros);
         });
     }
 
@@ -74,7 +74,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
 
     @Override
     public void remove(String id) {
-        int unused = runner.run(jdbc -> jdbc.update("delete from " + table + " where id = ?", row(id)));
+        int unused = runner.run(jdbc -> jdbc.update("delete from " + table + " where id = ?", rowId(id)));
     }
 
     @Override
@@ -133,7 +133,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
         return "n" + TableFormat.digest(List.of(idPrefix, nodeId)).substring(0, 2 * SCOPE_DIGITS);
     }
 
-    private String row(String id) {
+    private String rowId(String id) {
         return idPrefix + 5 + id;
     }
 }

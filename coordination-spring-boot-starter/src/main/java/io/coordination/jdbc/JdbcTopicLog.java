@@ -116,10 +116,10 @@ final class JdbcTopicLog implements TopicLog {
     @Override
     public List<LogEntry> read(String topic, long after, int maximum) {
         return tables.runWithoutTransaction(statements ->
-                statements.query(read(tables, topic, new Sql("?", after), maximum), DurableTables::mapLogEntry));
+                statements.query(readSql(tables, topic, new Sql("?", after), maximum), DurableTables::mapLogEntry));
     }
 
-    static Sql read(DurableTables tables, String topic, Sql after, int maximum) {
+    static Sql readSql(DurableTables tables, String topic, Sql after, int maximum) {
         return new Sql(
                         "select " + DurableTables.ENTRY_COLUMNS + " from " + tables.log
                                 + " l where l.topic_id = ? and l.log_position > ",

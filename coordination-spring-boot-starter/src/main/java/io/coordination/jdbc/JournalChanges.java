@@ -21,7 +21,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
     private static final int CHUNK_SIZE = 1_000;
 
     /** A compare-and-set on the progress of a root step. */
-    record Replacement(String rootId, Progress expected, Progress next) {}
+    record ProgressUpdate(String rootId, Progress expected, Progress next) {}
 
     static <T> List<List<T>> partition(List<T> items) {
         return IntStream.iterate(0, from -> from < items.size(), from -> from + CHUNK_SIZE)
@@ -46,24 +46,25 @@ record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     /** Applies the updates, and returns a function that reports whether each was applied. */
-    Function<Replacement, Boolean> replace(List<Replacement> batch) {
-        Function<Statements, IdentityHashMap<Replacement, AtomicInteger>> body = statements -> {
-            IdentityHashMap<Replacement, AtomicInteger> counts = new IdentityHashMap<>();
+    Function<ProgressUpdate, Boolean> replace(List<ProgressUpdate> batch) {
+        Function<Statements, IdentityHashMap<ProgressUpdate, AtomicInteger>> body = statements -> {
+            IdentityHashMap<ProgressUpdate, AtomicInteger> counts = new IdentityHashMap<>();
             batch.stream()
-                    .sorted(Comparator.comparing(Replacement::rootId))
-                    .forEach(replacement ->
-                            counts.put(replacement, statements.count(update(statements.dialect, replacement))));
+                    .sorted(Comparator.comparing(ProgressUpdate::rootId))
+                    .forEach(progressUpdate -> counts.put(
+                            progressUpdate, statements.count(buildUpdate(statements.dialect, progressUpdate))));
             return counts;
         };
-        IdentityHashMap<Replacement, AtomicInteger> counts = batch.size() == 1
+        IdentityHashMap<ProgressUpdate, AtomicInteger> counts = batch.size() == 1
                 ? tables.runSeparately(Purpose.OTHER, Commit.MAY_BE_LOST, body)
                 : tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, body);
-        return replacement -> Objects.requireNonNull(counts.get(replacement)).get() == 1;
+        return progressUpdate ->
+                Objects.requireNonNull(counts.get(progressUpdate)).get() == 1;
     }
 
-    private Sql update(Dialect dialect, Replacement replacement) {
-        Progress next = replacement.next();
-        Progress expected = replacement.expected();
+    private Sql buildUpdate(Dialect dialect, ProgressUpdate progressUpdate) {
+        Progress next = progressUpdate.next();
+        Progress expected = progressUpdate.expected();
         return new Sql(
                 "update " + dialect.tableReferenceById(tables.step)
                         + " set state = ?, owner = ?, tries = ?, crashes = ?, problem = ?, due_at = " + dialect.now()
@@ -74,7 +75,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
                 next.crashes(),
                 JournalRows.encodeProblem(next.problem()),
                 Sql.toMicros(next.dueIn()),
-                replacement.rootId(),
+                progressUpdate.rootId(),
                 expected.state().name(),
                 expected.owner(),
                 expected.tries());
@@ -135,9 +136,8 @@ record JournalChanges(JournalTables tables, Duration retention) {
         delete(statements, tables.end, stepIds);
     }
 
-    private static void delete(Statements statements, String table, List<String> stepIds) {
-        partition(stepIds)
-                .forEach(chunk -> statements.execute(DurableTables.deleteSql(statements.dialect, table, chunk)));
+    private static void delete(Statements statements, String table, List<String> ids) {
+        partition(ids).forEach(chunk -> statements.execute(DurableTables.deleteSql(statements.dialect, table, chunk)));
     }
 
     /** Deletes a batch of expired rows, and returns whether more expired rows may remain. */

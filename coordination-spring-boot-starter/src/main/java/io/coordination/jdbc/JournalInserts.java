@@ -40,7 +40,7 @@ record JournalInserts(JournalTables tables) {
                     tables.step + " (" + JournalRows.STEP_COLUMNS + ")",
                     steps,
                     callId -> (String) Objects.requireNonNull(steps.get(callId)).get(0),
-                    () -> holders(statements, List.copyOf(steps.keySet())));
+                    () -> queryHolders(statements, List.copyOf(steps.keySet())));
             insertLocks(statements, batch, holders);
             return holders;
         };
@@ -52,7 +52,7 @@ record JournalInserts(JournalTables tables) {
         return owned -> Objects.requireNonNull(holders.get(rows.callId(owned.intent())));
     }
 
-    Map<String, String> holders(Statements statements, List<String> callIds) {
+    Map<String, String> queryHolders(Statements statements, List<String> callIds) {
         return toMap(statements.queryNow(
                 new Sql("select call_id, id from " + tables.step + " where ")
                         .add(statements.dialect.in("call_id", callIds)),
@@ -100,7 +100,7 @@ record JournalInserts(JournalTables tables) {
         return toMap(statements.queryNow(
                 new Sql("select " + JournalRows.END_COLUMNS + " from " + tables.end + " where ")
                         .add(statements.dialect.in("id", ids)),
-                (row, index) -> Map.entry(row.getString(1), Objects.requireNonNull(JournalRows.end(row)))));
+                (row, index) -> Map.entry(row.getString(1), Objects.requireNonNull(JournalRows.mapEnd(row)))));
     }
 
     /**

@@ -39,7 +39,7 @@ record JournalQueries(JournalTables tables) {
                                         " union all ",
                                         range -> buildStepQuery(
                                                 dialect, "s.id between ? and ?", range.first(), range.last())),
-                        JournalRows::step)
+                        JournalRows::mapStoredStep)
                 .forEach(step -> found.put(step.intent().id(), step));
 
         return range -> List.copyOf(
@@ -67,7 +67,7 @@ record JournalQueries(JournalTables tables) {
                                 + " r where r.id = concat(left(s.id, 32), '000000')), 'CLOSED') = 'CLOSED' limit "
                                 + PAGE_SIZE,
                         tables.rows.scope),
-                JournalRows::step);
+                JournalRows::mapStoredStep);
     }
 
     Function<Collection<Resource>, List<String>> findAttemptsHoldingLocks(List<Collection<Resource>> batch) {

@@ -117,7 +117,7 @@ final class JournalRows {
     }
 
     /** Maps the columns of the end table, or returns null if the row has no end record. */
-    static @Nullable End end(ResultSet row) throws SQLException {
+    static @Nullable End mapEnd(ResultSet row) throws SQLException {
         String id = row.getString("id");
         String outcome = row.getString("outcome");
         if (outcome == null) {
@@ -130,7 +130,7 @@ final class JournalRows {
     }
 
     /** Maps a step together with its end record, the expiry of its owner's lease, and the database time. */
-    static StoredStep step(ResultSet row, int index) throws SQLException {
+    static StoredStep mapStoredStep(ResultSet row, int index) throws SQLException {
         String id = row.getString("id");
         long now = row.getLong("read_at");
         List<Resource> locks = row.getString("locks")
@@ -159,7 +159,7 @@ final class JournalRows {
                 Duration.of(Math.max(0, row.getLong("due_at") - now), ChronoUnit.MICROS));
         return new StoredStep(
                 intent,
-                end(row),
+                mapEnd(row),
                 progress,
                 row.getLong("expires_at") > now,
                 unescape(row.getString("node")),

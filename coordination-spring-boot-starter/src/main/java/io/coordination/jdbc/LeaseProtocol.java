@@ -62,7 +62,7 @@ final class LeaseProtocol {
 
     List<AcquireAnswer> acquire(JdbcOperations jdbc, List<LeaseRequest> requests, Set<WakeUp> wakeUps) {
         List<Claim> claims = requests.stream().map(rows::claim).toList();
-        Map<String, LeaseRow> rowsById = rows.take(jdbc, claims);
+        Map<String, LeaseRow> rowsById = rows.tryAcquire(jdbc, claims);
         List<AcquireAnswer> responses = new ArrayList<>();
         List<Waiter> toEnqueue = new ArrayList<>();
         List<Waiter> toDequeue = new ArrayList<>();

@@ -100,8 +100,8 @@ record LeaseRow(
 
     AcquireAnswer.Busy toBusyResponse() {
         // A free lock is reserved for the next ticket
-        long timeMicros = isHeld() ? remainingMicros : remainingMicros + RESERVATION_MICROS;
-        Duration retryAfter = Duration.of(Math.max(0, timeMicros), ChronoUnit.MICROS);
+        long retryAfterMicros = isHeld() ? remainingMicros : remainingMicros + RESERVATION_MICROS;
+        Duration retryAfter = Duration.of(Math.max(0, retryAfterMicros), ChronoUnit.MICROS);
         return isHeld()
                 ? new AcquireAnswer.Busy(
                         retryAfter,

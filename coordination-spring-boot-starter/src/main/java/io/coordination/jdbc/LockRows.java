@@ -78,7 +78,7 @@ final class LockRows {
      * Attempts to acquire the claimed locks, and returns the resulting rows by id. Rows are locked in id order, so that
      * two batches cannot deadlock.
      */
-    Map<String, LeaseRow> take(JdbcOperations jdbc, List<Claim> claims) {
+    Map<String, LeaseRow> tryAcquire(JdbcOperations jdbc, List<Claim> claims) {
         return rowsById(dialect.take(
                 jdbc,
                 rules,
@@ -179,7 +179,7 @@ final class LockRows {
                 .add(buildAssignment(
                         "next_ticket", handOvers, change -> new Sql("?", LeaseRow.timeMicros(change.next()))))
                 .add(", ")
-                .add(buildAssignment("others_wait", handOvers, change -> new Sql("?", change.othersWait())))
+                .add(buildAssignment("others_wait", handOvers, change -> new Sql("?", change.waiterState())))
                 .add(" where ")
                 .add(dialect.in(
                         "id",

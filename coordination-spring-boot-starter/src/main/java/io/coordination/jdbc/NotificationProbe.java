@@ -30,7 +30,7 @@ final class NotificationProbe {
     private final Consumer<PGNotification> otherNotificationHandler;
     private long sentCount;
     private boolean hasPassed;
-    private long testedAt;
+    private long lastProbeNanos;
 
     /** @param otherNotificationHandler receives the notifications that arrive on other channels during a probe */
     NotificationProbe(AutoCommitRunner runner, String address, Consumer<PGNotification> otherNotificationHandler) {
@@ -40,17 +40,17 @@ final class NotificationProbe {
     }
 
     /** Subscribes a new connection to the probe channel, and returns whether notifications reach it. */
-    boolean listenAndTest(Connection connection) throws SQLException {
+    boolean listenAndProbe(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("listen " + channel);
         }
-        return test(connection);
+        return probe(connection);
     }
 
     /** Probes the same connection again, and returns whether the result has changed. */
-    boolean retest(Connection connection) throws SQLException {
+    boolean probeAgain(Connection connection) throws SQLException {
         boolean previous = hasPassed;
-        return (previous || System.nanoTime() - testedAt >= RETRY_DELAY_NANOS) && test(connection) != previous;
+        return (previous || System.nanoTime() - lastProbeNanos >= RETRY_DELAY_NANOS) && probe(connection) != previous;
     }
 
     /** Whether this notification shows that the last probe failed only because the database was slow. */
@@ -58,14 +58,14 @@ final class NotificationProbe {
         return !hasPassed && isLatest(notification);
     }
 
-    private boolean test(Connection connection) throws SQLException {
+    private boolean probe(Connection connection) throws SQLException {
         PGConnection postgres = connection.unwrap(PGConnection.class);
         hasPassed = true;
         for (int round = 0; round < ROUNDS && hasPassed; round++) {
             send();
             hasPassed = awaitNotification(postgres);
         }
-        testedAt = System.nanoTime();
+        lastProbeNanos = System.nanoTime();
         return hasPassed;
     }
 

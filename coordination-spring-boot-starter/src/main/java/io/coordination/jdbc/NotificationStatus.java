@@ -17,9 +17,9 @@ final class NotificationStatus {
     /**
      * How long to wait for the first probe: longer than a failing probe takes, and shorter than the handshake timeout.
      */
-    private static final long FIRST_TEST_TIMEOUT_SECONDS = 3;
+    private static final long FIRST_PROBE_TIMEOUT_SECONDS = 3;
 
-    private final CompletableFuture<Boolean> firstTestDone = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> firstProbeDone = new CompletableFuture<>();
     private final Consumer<Boolean> listener;
     private volatile boolean isDelivering = true;
 
@@ -36,9 +36,9 @@ final class NotificationStatus {
      * Waits for the first probe result. If the database does not respond, the wait times out and later calls return
      * immediately.
      */
-    void awaitFirstTest() {
-        firstTestDone
-                .completeOnTimeout(false, FIRST_TEST_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+    void awaitFirstProbe() {
+        firstProbeDone
+                .completeOnTimeout(false, FIRST_PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
@@ -74,6 +74,6 @@ final class NotificationStatus {
     private void recordResult(boolean result) {
         isDelivering = result;
         listener.accept(result);
-        firstTestDone.complete(true);
+        firstProbeDone.complete(true);
     }
 }

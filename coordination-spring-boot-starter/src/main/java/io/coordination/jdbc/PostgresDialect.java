@@ -134,12 +134,12 @@ record PostgresDialect() implements Dialect {
                         + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
                         + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + UPSERT_ASSIGNMENTS
                         + " returning " + LeaseRow.columns(now()),
-                textValues(claims, Claim::id),
-                textValues(claims, Claim::name),
-                textValues(claims, Claim::key),
-                textValues(claims, Claim::owner),
+                toTextArray(claims, Claim::id),
+                toTextArray(claims, Claim::name),
+                toTextArray(claims, Claim::key),
+                toTextArray(claims, Claim::owner),
                 claims.stream().mapToLong(Claim::ticket).toArray(),
-                textValues(claims, Claim::thread),
+                toTextArray(claims, Claim::thread),
                 claims.stream().mapToLong(Claim::lease).toArray());
         return jdbc.query(upsert.text(), LeaseRow::mapRow, upsert.values());
     }
@@ -160,16 +160,16 @@ record PostgresDialect() implements Dialect {
                         Permit.SEPARATOR,
                         LeaseRow.RESERVATION_MICROS,
                         GRANT_SETTINGS),
-                textValues(searches, PermitClaim::idPrefix),
-                textValues(
+                toTextArray(searches, PermitClaim::idPrefix),
+                toTextArray(
                         searches,
                         permitClaim ->
                                 hex.formatHex(permitClaim.first().lock().key().getBytes(StandardCharsets.UTF_8))),
-                textValues(claims, Claim::name),
-                textValues(claims, Claim::key),
-                textValues(claims, Claim::owner),
+                toTextArray(claims, Claim::name),
+                toTextArray(claims, Claim::key),
+                toTextArray(claims, Claim::owner),
                 claims.stream().mapToLong(Claim::ticket).toArray(),
-                textValues(claims, Claim::thread),
+                toTextArray(claims, Claim::thread),
                 claims.stream().mapToLong(Claim::lease).toArray(),
                 searches.stream()
                         .mapToInt(permitClaim -> permitClaim.first().number())
@@ -183,7 +183,7 @@ record PostgresDialect() implements Dialect {
                 (row, index) -> new FoundPermit(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
     }
 
-    private static <T> String[] textValues(List<T> items, Function<T, String> text) {
+    private static <T> String[] toTextArray(List<T> items, Function<T, String> text) {
         return items.stream().map(text).toArray(String[]::new);
     }
 
@@ -288,7 +288,8 @@ record PostgresDialect() implements Dialect {
                         ", ",
                         column -> new Sql(
                                 rows.get(0).get(column) instanceof Long ? "cast(? as bigint[])" : "cast(? as text[])",
-                                (Object) textValues(rows, row -> row.get(column).toString())))
+                                (Object)
+                                        toTextArray(rows, row -> row.get(column).toString())))
                 .add(")");
     }
 

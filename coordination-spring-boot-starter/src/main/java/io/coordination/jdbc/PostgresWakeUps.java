@@ -146,7 +146,7 @@ public final class PostgresWakeUps implements AutoCloseable {
                 }
                 NetworkTimeout.setTimeout(connection, POLL_TIMEOUT_MILLIS);
                 connection.setAutoCommit(true);
-                if (probe.listenAndTest(connection)) {
+                if (probe.listenAndProbe(connection)) {
                     statement.execute("listen " + PostgresMailbox.channelName(mailbox.address()));
                     statement.execute("listen " + CHANNEL);
                     status.markAvailable();
@@ -182,7 +182,7 @@ public final class PostgresWakeUps implements AutoCloseable {
                 if (!connection.isValid(POLL_TIMEOUT_MILLIS / 1_000)) {
                     throw new SQLException("The connection was lost.");
                 }
-                if (mailbox.hasSent.getAndSet(false) && probe.retest(connection)) {
+                if (mailbox.hasSent.getAndSet(false) && probe.probeAgain(connection)) {
                     return;
                 }
                 continue;

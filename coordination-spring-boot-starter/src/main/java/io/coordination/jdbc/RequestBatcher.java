@@ -46,8 +46,8 @@ final class RequestBatcher<T, R extends @Nullable Object> {
         }
         try {
             return request.result().join();
-        } catch (CompletionException failed) {
-            throw failed.getCause() instanceof RuntimeException failure ? failure : failed;
+        } catch (CompletionException wrapper) {
+            throw wrapper.getCause() instanceof RuntimeException failure ? failure : wrapper;
         }
     }
 

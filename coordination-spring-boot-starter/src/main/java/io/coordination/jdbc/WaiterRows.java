@@ -41,7 +41,7 @@ record WaiterRows(LockRows rows) {
                         "",
                         0))
                 .toList();
-        rows.take(jdbc, claims);
+        rows.tryAcquire(jdbc, claims);
     }
 
     void remove(JdbcOperations jdbc, List<Waiter> waiters) {

@@ -35,7 +35,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     private final boolean isImplicit;
     private final RedisDriver mainDriver;
     private final RedisDriver renewalDriver;
-    private final FactoryRestart factoryRestart;
+    private final ConnectionFactoryRestarter factoryRestarter;
 
     /** Creates connections with the settings of the application's factory. */
     public DedicatedRedisConnections(RedisConnectionFactory applicationFactory) {
@@ -47,7 +47,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
         this.isImplicit = isImplicit;
         this.factory = copy == null ? applicationFactory : copy;
         this.ownFactory = (DisposableBean) copy;
-        this.factoryRestart = new FactoryRestart(factory);
+        this.factoryRestarter = new ConnectionFactoryRestarter(factory);
         this.mainDriver = newDriver();
         this.renewalDriver = newDriver();
     }
@@ -58,7 +58,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
      * until {@link #close}, the factory is restarted whenever it is needed and has been stopped.
      */
     public void keepAvailable() {
-        factoryRestart.allowRestart();
+        factoryRestarter.allowRestart();
     }
 
     /**
@@ -90,7 +90,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     /** Creates a driver, which the caller must close. */
     RedisDriver newDriver() {
         return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce && usesDefaultGetConnection(lettuce)
-                ? new LettuceDriver(lettuce, factoryRestart)
+                ? new LettuceDriver(lettuce, factoryRestarter)
                 : new TemplateDriver(this);
     }
 
@@ -105,7 +105,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     public void close() {
         mainDriver.close();
         renewalDriver.close();
-        factoryRestart.close();
+        factoryRestarter.close();
         if (ownFactory != null) {
             try {
                 ownFactory.destroy();
@@ -117,7 +117,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     @Override
     public RedisConnection getConnection() {
-        factoryRestart.startIfStopped();
+        factoryRestarter.startIfStopped();
         return factory.getConnection();
     }
 

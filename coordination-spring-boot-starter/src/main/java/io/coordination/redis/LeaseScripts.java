@@ -64,13 +64,13 @@ final class LeaseScripts implements LeaseBatches {
     @Override
     public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
         if (requests.stream().allMatch(request -> request.permit() == null)) {
-            return runAcquireScript(ACQUIRE, requests, Claims::acquireArguments);
+            return runAcquireScript(ACQUIRE, requests, AcquireScriptCodec::acquireArguments);
         }
         if (!connections.mainDriver().isCluster()) {
-            return runAcquireScript(SEARCH_PERMITS, requests, Claims::searchArguments);
+            return runAcquireScript(SEARCH_PERMITS, requests, AcquireScriptCodec::searchArguments);
         }
         List<CompletableFuture<AcquireAnswer>> answers =
-                runAcquireScript(SEARCH_PERMITS, requests, Claims::singleKeySearchArguments);
+                runAcquireScript(SEARCH_PERMITS, requests, AcquireScriptCodec::singleKeySearchArguments);
         return IntStream.range(0, requests.size())
                 .mapToObj(i -> answers.get(i).thenCompose(answer -> tryOtherPermits(requests.get(i), answer)))
                 .toList();
@@ -80,11 +80,15 @@ final class LeaseScripts implements LeaseBatches {
             Script script, List<LeaseRequest> requests, Function<LeaseRequest, List<String>> arguments) {
         List<Invocation> invocations = invocations(requests, LeaseRequest::resource, arguments);
         if (replicationDriver == null) {
-            return answers(requests, invocations, run(connections.mainDriver(), script, invocations), Claims::answer);
+            return answers(
+                    requests,
+                    invocations,
+                    run(connections.mainDriver(), script, invocations),
+                    AcquireScriptCodec::parseReply);
         }
         RedisDriver.ReplicatedReplies result = replicationDriver.runAndAwaitReplicas(script, invocations, replicas);
         List<CompletableFuture<AcquireAnswer>> answers =
-                answers(requests, invocations, result.replies(), Claims::answer);
+                answers(requests, invocations, result.replies(), AcquireScriptCodec::parseReply);
         return result.replicas() >= replicas ? answers : revokeGrants(requests, answers, result.replicas());
     }
 
@@ -111,7 +115,7 @@ final class LeaseScripts implements LeaseBatches {
                             ? runAcquireScript(
                                             SEARCH_PERMITS,
                                             List.of(withFirstPermit(otherPermit, request)),
-                                            Claims::singleKeySearchArguments)
+                                            AcquireScriptCodec::singleKeySearchArguments)
                                     .get(0)
                             : CompletableFuture.completedFuture(previous)));
         }
@@ -165,7 +169,7 @@ final class LeaseScripts implements LeaseBatches {
                         released.toString(),
                         request.ticket().toString(),
                         request.holder().thread(),
-                        Claims.toMicros(request.lease()))
+                        AcquireScriptCodec.toMicros(request.lease()))
                 .get(0);
         return tokenBase == 0 ? null : new AcquireAnswer.Granted(tokenBase, request.sentAt(), false);
     }
@@ -175,7 +179,7 @@ final class LeaseScripts implements LeaseBatches {
         List<Invocation> invocations = invocations(
                 requests,
                 LeaseRequest::resource,
-                request -> List.of(request.ticket().toString(), Claims.toMicros(request.lease())));
+                request -> List.of(request.ticket().toString(), AcquireScriptCodec.toMicros(request.lease())));
         return answers(
                 requests,
                 invocations,
@@ -202,7 +206,7 @@ final class LeaseScripts implements LeaseBatches {
      * Returns the locks that are free. A lock that cannot be read counts as held, but the call fails if none can be
      * read.
      */
-    List<Resource> available(List<Resource> awaitedLocks) {
+    List<Resource> findFreeLocks(List<Resource> awaitedLocks) {
         List<CompletableFuture<Boolean>> answers = availabilityChecks(awaitedLocks);
         List<Resource> available = IntStream.range(0, awaitedLocks.size())
                 .filter(i -> answers.get(i).exceptionally(failure -> false).join())

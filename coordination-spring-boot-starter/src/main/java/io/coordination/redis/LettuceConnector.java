@@ -43,7 +43,7 @@ final class LettuceConnector {
     }
 
     private final LettuceConnectionFactory factory;
-    private final FactoryRestart factoryRestart;
+    private final ConnectionFactoryRestarter factoryRestart;
 
     /**
      * Connects in the background, because Lettuce waits for an unresponsive server for the full command timeout, one
@@ -54,7 +54,7 @@ final class LettuceConnector {
     private final Executor delayedExecutor = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, connectExecutor);
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
 
-    LettuceConnector(LettuceConnectionFactory factory, FactoryRestart factoryRestart) {
+    LettuceConnector(LettuceConnectionFactory factory, ConnectionFactoryRestarter factoryRestart) {
         this.factoryRestart = factoryRestart;
         this.factory = factory;
     }
@@ -107,7 +107,7 @@ final class LettuceConnector {
             StatefulRedisConnection<byte[], byte[]> connection =
                     ((RedisClient) client).connect(ByteArrayCodec.INSTANCE);
             return new OpenConnection(connection, connection.async(), () -> {});
-        } catch (IllegalStateException missingAddress) {
+        } catch (IllegalStateException noDefaultUri) {
             return openThroughFactory();
         }
     }

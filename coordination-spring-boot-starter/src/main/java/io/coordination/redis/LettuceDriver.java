@@ -49,7 +49,7 @@ final class LettuceDriver implements RedisDriver {
 
     private final ReentrantLock connectLock = new ReentrantLock();
 
-    LettuceDriver(LettuceConnectionFactory factory, FactoryRestart restart) {
+    LettuceDriver(LettuceConnectionFactory factory, ConnectionFactoryRestarter restart) {
         this.factory = factory;
         this.connector = new LettuceConnector(factory, restart);
     }
@@ -69,7 +69,7 @@ final class LettuceDriver implements RedisDriver {
         CompletableFuture<List<CompletableFuture<List<?>>>> sent = activeConnection()
                 .handle((activeConnection, failure) -> {
                     if (failure != null) {
-                        throw translate(cause(failure));
+                        throw translate(unwrap(failure));
                     }
                     return run(activeConnection, script, invocations);
                 });
@@ -81,7 +81,7 @@ final class LettuceDriver implements RedisDriver {
     private List<CompletableFuture<List<?>>> run(
             OpenConnection activeConnection, Script script, List<Invocation> invocations) {
         List<CompletableFuture<List<Object>>> sent = invocations.stream()
-                .map(element -> send(activeConnection, script, element))
+                .map(invocation -> send(activeConnection, script, invocation))
                 .toList();
         Object unused = withTimeout(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
                 .whenComplete((ignored, failure) -> {
@@ -111,7 +111,7 @@ final class LettuceDriver implements RedisDriver {
 
     @Override
     public List<Properties> info(String section) {
-        OpenConnection activeConnection = translate(activeConnection());
+        OpenConnection activeConnection = joinAndTranslate(activeConnection());
         Stream<? extends CompletionStage<String>> replies =
                 activeConnection.commands() instanceof RedisAdvancedClusterAsyncCommands<byte[], byte[]> cluster
                         ? cluster.upstream().commands().info(section).stream()
@@ -126,7 +126,7 @@ final class LettuceDriver implements RedisDriver {
             throw RedisDriver.replicaWaitUnsupportedException();
         }
         // WAIT counts the replicas that acknowledged the writes of the same connection
-        OpenConnection activeConnection = translate(activeConnection());
+        OpenConnection activeConnection = joinAndTranslate(activeConnection());
         List<CompletableFuture<List<?>>> replies = run(activeConnection, script, invocations);
         // A script that Redis has not cached yet is resent, and would otherwise arrive after the WAIT
         replies.forEach(reply -> reply.handle((result, failure) -> true).join());
@@ -139,14 +139,14 @@ final class LettuceDriver implements RedisDriver {
 
     @Override
     public ChannelSubscription listen(String channel, Consumer<String> receiver) {
-        StatefulRedisPubSubConnection<byte[], byte[]> connection = translate(connector.connectPubSub());
+        StatefulRedisPubSubConnection<byte[], byte[]> connection = joinAndTranslate(connector.connectPubSub());
         ChannelSubscription subscription = new ChannelSubscription() {
             private final AtomicBoolean isClosing = new AtomicBoolean();
             private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
             @Override
             public void ping() {
-                Object unused = translate(withTimeout(connection.async().ping()));
+                Object unused = joinAndTranslate(withTimeout(connection.async().ping()));
             }
 
             @Override
@@ -167,7 +167,7 @@ final class LettuceDriver implements RedisDriver {
             }
         });
         try {
-            Object unused = translate(withTimeout(connection.async().subscribe(encode(List.of(channel))))
+            Object unused = joinAndTranslate(withTimeout(connection.async().subscribe(encode(List.of(channel))))
                     .thenApply(done -> true));
             return subscription;
         } catch (RuntimeException subscribeFailure) {
@@ -212,7 +212,7 @@ final class LettuceDriver implements RedisDriver {
      */
     private <T> CompletableFuture<T> handleFailure(OpenConnection activeConnection, CompletableFuture<T> reply) {
         return reply.exceptionally(wrapped -> {
-            Throwable failure = cause(wrapped);
+            Throwable failure = unwrap(wrapped);
             if (failure instanceof TimeoutException
                     || failure instanceof RedisCommandTimeoutException
                     || String.valueOf(failure.getMessage()).contains("READONLY")) {
@@ -235,11 +235,11 @@ final class LettuceDriver implements RedisDriver {
         }
     }
 
-    private <T> T translate(CompletableFuture<T> reply) {
+    private <T> T joinAndTranslate(CompletableFuture<T> reply) {
         try {
             return reply.join();
         } catch (CompletionException | CancellationException failure) {
-            throw translate(cause(failure));
+            throw translate(unwrap(failure));
         }
     }
 
@@ -254,7 +254,7 @@ final class LettuceDriver implements RedisDriver {
                 : new RedisSystemException("Redis call failed: " + failure, failure);
     }
 
-    private static Throwable cause(Throwable failure) {
+    private static Throwable unwrap(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 

@@ -73,7 +73,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
 
     /** {@return the given locks that are currently free} */
     public List<Resource> free(List<Resource> awaited) {
-        return scripts.available(awaited);
+        return scripts.findFreeLocks(awaited);
     }
 
     @Override

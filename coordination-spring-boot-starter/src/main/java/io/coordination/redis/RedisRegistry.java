@@ -69,9 +69,9 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
 
     @Override
     public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
-        List<?> lines = redis.call(
+        List<?> reply = redis.call(
                 RESERVE, List.of(reservationKeyPrefix + nodeId), claimant, Long.toString(lifetime.toMillis()));
-        return new Reservation(String.valueOf(lines.get(0)), Long.parseLong(String.valueOf(lines.get(1))));
+        return new Reservation(String.valueOf(reply.get(0)), Long.parseLong(String.valueOf(reply.get(1))));
     }
 
     @Override

@@ -37,7 +37,7 @@ final class Acknowledgements {
 
     /** {@return the acknowledgement for the link, or empty if the frame acknowledges no new data} */
     Optional<Frame> read(StompFrame ack) throws BadInputException {
-        Matcher id = ACK_ID_PATTERN.matcher(ack.name("id"));
+        Matcher id = ACK_ID_PATTERN.matcher(ack.requiredHeader("id"));
         if (!id.matches()) {
             long number = ack.positiveNumberHeader("id");
             return accept(number) ? Optional.of(new Frame.Acknowledged(number)) : Optional.empty();

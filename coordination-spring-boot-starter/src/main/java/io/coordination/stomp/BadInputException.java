@@ -16,9 +16,9 @@ final class BadInputException extends Exception {
      * @param reason the reason, which may contain arbitrary text from the remote end
      */
     BadInputException(Cause kind, String reason) {
-        super(TextSanitizer.reason(reason), null, false, false);
+        super(TextSanitizer.sanitizeReason(reason), null, false, false);
         this.kind = kind;
-        this.reason = TextSanitizer.reason(reason);
+        this.reason = TextSanitizer.sanitizeReason(reason);
     }
 
     static BadInputException malformed(String reason) {

@@ -95,7 +95,7 @@ final class Dialer {
     }
 
     private static String describeFailure(URI address, Throwable failure) {
-        String detail = TextSanitizer.failure(failure);
+        String detail = TextSanitizer.describeFailure(failure);
         boolean isTlsClosedEarly =
                 failure instanceof EOFException && address.getScheme().equals("wss");
         if (failure instanceof UnknownHostException) {

@@ -29,13 +29,13 @@ final class DialerConversation implements Conversation {
     public void receive(StompFrame frame, Listener listener) throws BadInputException {
         switch (frame.command()) {
             case CONNECTED -> {
-                if (!frame.name("version").equals(VERSION)) {
-                    throw Conversation.unsupportedVersion(frame.name("version"));
+                if (!frame.requiredHeader("version").equals(VERSION)) {
+                    throw Conversation.unsupportedVersion(frame.requiredHeader("version"));
                 }
                 listener.onReceived(new Frame.Welcome(FrameMapper.readGreeting(frame), FrameMapper.readProof(frame)));
             }
             case RECEIPT -> {
-                if (frame.name("receipt-id").equals(PROOF_RECEIPT)) {
+                if (frame.requiredHeader("receipt-id").equals(PROOF_RECEIPT)) {
                     isAccepted = true;
                     listener.reply(subscribe("1", Bundle.DESTINATION));
                     listener.onReceived(new Frame.Accepted());
@@ -44,7 +44,7 @@ final class DialerConversation implements Conversation {
                 }
             }
             case MESSAGE -> {
-                if (frame.name("destination").equals(Bundle.DESTINATION)) {
+                if (frame.requiredHeader("destination").equals(Bundle.DESTINATION)) {
                     List<Frame> bundled = unbundle(frame.body());
                     supportsBundles = true;
                     listener.onReceived(bundled);
@@ -53,7 +53,7 @@ final class DialerConversation implements Conversation {
                 }
             }
             case ERROR ->
-                listener.onReceived(new Frame.Refused(TextSanitizer.reason(
+                listener.onReceived(new Frame.Refused(TextSanitizer.sanitizeReason(
                         frame.body().length() > 0
                                 ? frame.text()
                                 : frame.header("message").orElse("no reason was given"))));

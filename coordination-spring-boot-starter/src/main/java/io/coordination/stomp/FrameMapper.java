@@ -74,11 +74,11 @@ final class FrameMapper {
     }
 
     static Frame read(StompFrame frame) throws BadInputException {
-        String destination = frame.name("destination");
+        String destination = frame.requiredHeader("destination");
         return switch (destination) {
-            case PING -> new Frame.Ping(frame.number(STAMP_HEADER));
-            case PONG -> new Frame.Pong(frame.number(ECHO_HEADER), frame.number(WALL_CLOCK_HEADER));
-            case REFUSED -> new Frame.Refused(TextSanitizer.reason(frame.text()));
+            case PING -> new Frame.Ping(frame.numberHeader(STAMP_HEADER));
+            case PONG -> new Frame.Pong(frame.numberHeader(ECHO_HEADER), frame.numberHeader(WALL_CLOCK_HEADER));
+            case REFUSED -> new Frame.Refused(TextSanitizer.sanitizeReason(frame.text()));
             case PROOF -> throw BadInputException.malformed("The destination " + PROOF + " is not allowed here.");
             default ->
                 new Frame.Message(

@@ -68,10 +68,11 @@ final class FrameReader {
     }
 
     private void receive(StompFrame frame) throws BadInputException {
-        if (!isAccepted && ++framesBeforeAcceptance > Limits.FRAMES_BEFORE_ACCEPTANCE) {
+        if (!isAccepted && ++framesBeforeAcceptance > Limits.MAX_FRAMES_BEFORE_ACCEPTANCE) {
             throw new BadInputException(
                     Cause.TOO_MANY,
-                    "Received more than " + Limits.FRAMES_BEFORE_ACCEPTANCE + " frames before the link was accepted.");
+                    "Received more than " + Limits.MAX_FRAMES_BEFORE_ACCEPTANCE
+                            + " frames before the link was accepted.");
         }
         try {
             conversation.receive(frame, listener);
@@ -141,7 +142,9 @@ final class FrameReader {
     }
 
     private void append(byte octet) throws BadInputException {
-        int limit = isAccepted ? Limits.MAX_HEAD_BYTES + Limits.MAX_BODY_BYTES + 1 : Limits.BYTES_BEFORE_ACCEPTANCE;
+        int limit = isAccepted
+                ? Limits.MAX_HEAD_BYTES + Limits.MAX_BODY_BYTES + 1
+                : Limits.MAX_FRAME_BYTES_BEFORE_ACCEPTANCE;
         if (size >= limit) {
             throw new BadInputException(
                     Cause.TOO_LARGE, "A frame has more than " + limit + " bytes" + acceptanceSuffix());
@@ -153,17 +156,17 @@ final class FrameReader {
 
     private void endLine() throws BadInputException {
         int end = size - 1;
-        int value = lineStart + CONTENT_LENGTH.length;
+        int valueStart = lineStart + CONTENT_LENGTH.length;
         if (end == lineStart || end == lineStart + 1 && buffer[lineStart] == '\r') {
             beginBody();
             return;
         } else if (lineCount++ > Limits.MAX_HEADERS) {
             throw new BadInputException(Cause.TOO_MANY, "A frame has more than " + Limits.MAX_HEADERS + " headers.");
         } else if (bodyLength < 0
-                && value <= end
-                && Arrays.equals(buffer, lineStart, value, CONTENT_LENGTH, 0, CONTENT_LENGTH.length)) {
-            bodyLength =
-                    parseContentLength(new String(buffer, value, end - value, StandardCharsets.ISO_8859_1).strip());
+                && valueStart <= end
+                && Arrays.equals(buffer, lineStart, valueStart, CONTENT_LENGTH, 0, CONTENT_LENGTH.length)) {
+            bodyLength = parseContentLength(
+                    new String(buffer, valueStart, end - valueStart, StandardCharsets.ISO_8859_1).strip());
         }
         lineStart = size;
     }
@@ -209,7 +212,7 @@ final class FrameReader {
     }
 
     private int bodyLimit() {
-        return isAccepted ? Limits.MAX_BODY_BYTES : Limits.BYTES_BEFORE_ACCEPTANCE;
+        return isAccepted ? Limits.MAX_BODY_BYTES : Limits.MAX_FRAME_BYTES_BEFORE_ACCEPTANCE;
     }
 
     private BadInputException bodyTooLarge(int bytes) {

@@ -71,7 +71,8 @@ final class Hub {
             }
         } catch (IOException e) {
             throw new LinkException(
-                    "Cannot listen for other instances on port " + address.getPort() + ": " + TextSanitizer.failure(e)
+                    "Cannot listen for other instances on port " + address.getPort() + ": "
+                            + TextSanitizer.describeFailure(e)
                             + ". If another program or instance uses the port, set coordination.peers.port to a"
                             + " free one.",
                     e);
@@ -103,7 +104,7 @@ final class Hub {
             if (server.isOpen()) {
                 LOG.warn(
                         "An incoming connection could not be accepted: {}. Retrying in one second.",
-                        TextSanitizer.failure(e));
+                        TextSanitizer.describeFailure(e));
                 pauseAccepting(key, ACCEPT_RETRY_DELAY);
             }
         }

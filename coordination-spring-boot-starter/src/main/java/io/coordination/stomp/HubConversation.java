@@ -52,7 +52,7 @@ final class HubConversation implements Conversation {
             case SUBSCRIBE -> {
                 subscribe(requireConnected(frame));
                 sendReceipt(frame, listener);
-                if (frame.name("destination").equals(Bundle.DESTINATION)) {
+                if (frame.requiredHeader("destination").equals(Bundle.DESTINATION)) {
                     // An empty bundle tells the client that this server supports bundles, which carry several link
                     // frames in one STOMP frame
                     listener.reply(toBundleFrame(List.of(), StompFrame.EMPTY_BODY));
@@ -118,12 +118,12 @@ final class HubConversation implements Conversation {
     }
 
     private void handleSend(StompFrame frame, Listener listener) throws BadInputException {
-        String destination = frame.name("destination");
+        String destination = frame.requiredHeader("destination");
         if (destination.equals(FrameMapper.PROOF)) {
             if (proofReceipt != null) {
                 throw BadInputException.malformed("A proof has already been sent.");
             }
-            proofReceipt = frame.name("receipt");
+            proofReceipt = frame.requiredHeader("receipt");
             listener.onReceived(new Frame.Proof(FrameMapper.readProof(frame)));
             return;
         } else if (destination.equals(Bundle.DESTINATION)) {
@@ -135,7 +135,7 @@ final class HubConversation implements Conversation {
         boolean isData = receivedFrame instanceof Frame.Message message && message.number() > 0;
         if (isData
                 && frame.header("receipt").isPresent()
-                && frame.number("receipt") != frame.number(FrameMapper.NUMBER_HEADER)) {
+                && frame.numberHeader("receipt") != frame.numberHeader(FrameMapper.NUMBER_HEADER)) {
             throw BadInputException.malformed(
                     "The receipt of a data message must be absent or equal to its " + FrameMapper.NUMBER_HEADER + ".");
         }
@@ -146,8 +146,8 @@ final class HubConversation implements Conversation {
     }
 
     private void subscribe(StompFrame subscribe) throws BadInputException {
-        String id = subscribe.name("id");
-        String destination = subscribe.name("destination");
+        String id = subscribe.requiredHeader("id");
+        String destination = subscribe.requiredHeader("destination");
         if (!subscribe.header("ack").orElse("auto").equals("client")) {
             throw BadInputException.malformed(
                     "Subscribe with ack:client: data counts as delivered only once it is acknowledged.");
@@ -165,7 +165,7 @@ final class HubConversation implements Conversation {
     }
 
     private void unsubscribe(StompFrame unsubscribe) throws BadInputException {
-        String id = unsubscribe.name("id");
+        String id = unsubscribe.requiredHeader("id");
         if (!subscriptions.values().removeIf(subscription -> subscription.id.equals(id))) {
             throw BadInputException.malformed("There is no subscription with the id " + id + ".");
         }
@@ -179,11 +179,11 @@ final class HubConversation implements Conversation {
 
     private static void sendReceipt(StompFrame frame, Listener listener) throws BadInputException {
         if (frame.header("receipt").isPresent()) {
-            listener.reply(receipt(frame.name("receipt")));
+            listener.reply(receiptFrame(frame.requiredHeader("receipt")));
         }
     }
 
-    private static StompFrame receipt(String id) {
+    private static StompFrame receiptFrame(String id) {
         return StompFrame.of(StompCommand.RECEIPT).with("receipt-id", id);
     }
 
@@ -201,11 +201,11 @@ final class HubConversation implements Conversation {
                 throw new IllegalArgumentException("A link cannot be accepted before its proof.");
             }
             isAccepted = true;
-            return List.of(receipt(id));
+            return List.of(receiptFrame(id));
         } else if (frame instanceof Frame.Refused refused) {
             return List.of(errorFrame(refused));
         } else if (frame instanceof Frame.Acknowledged acknowledged) {
-            return List.of(receipt(Long.toString(acknowledged.number())));
+            return List.of(receiptFrame(Long.toString(acknowledged.number())));
         }
         return message(FrameMapper.write(StompCommand.MESSAGE, frame));
     }

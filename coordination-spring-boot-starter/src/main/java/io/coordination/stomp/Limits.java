@@ -10,14 +10,15 @@ import java.time.Duration;
  */
 final class Limits {
 
-    static final int BYTES_BEFORE_ACCEPTANCE = 8 * 1024;
-    static final int FRAMES_BEFORE_ACCEPTANCE = 8;
+    static final int MAX_FRAME_BYTES_BEFORE_ACCEPTANCE = 8 * 1024;
+    static final int MAX_FRAMES_BEFORE_ACCEPTANCE = 8;
 
     /**
      * The maximum number of bytes received before the link is accepted, including pings, heartbeats and WebSocket
      * framing.
      */
-    static final int TOTAL_BYTES_BEFORE_ACCEPTANCE = FRAMES_BEFORE_ACCEPTANCE * BYTES_BEFORE_ACCEPTANCE;
+    static final int MAX_TOTAL_BYTES_BEFORE_ACCEPTANCE =
+            MAX_FRAMES_BEFORE_ACCEPTANCE * MAX_FRAME_BYTES_BEFORE_ACCEPTANCE;
 
     static final int MAX_HEAD_BYTES = 8 * 1024;
     static final int MAX_HEADERS = 40;

@@ -14,7 +14,7 @@ final class MessagePacker {
     private final Conversation conversation;
 
     // Reused for each write, so that the buffers stay in the CPU cache
-    private final WireWriter bundle = new WireWriter();
+    private final WireWriter bundleWriter = new WireWriter();
     private ByteBuffer out = ByteBuffer.allocate(0);
 
     MessagePacker(Conversation conversation) {
@@ -36,7 +36,7 @@ final class MessagePacker {
                 conversation.toStomp(frames.get(index++)).forEach(frame -> append(frame, asText, messages));
             } else {
                 List<Frame> bundled = frames.subList(index, end);
-                append(conversation.toBundleFrame(bundled, Bundle.write(bundled, bundle)), asText, messages);
+                append(conversation.toBundleFrame(bundled, Bundle.write(bundled, bundleWriter)), asText, messages);
                 index = end;
             }
         }
@@ -48,7 +48,7 @@ final class MessagePacker {
 
     /** Appends a frame to the last message if it fits, and otherwise starts a new message. */
     private void append(StompFrame frame, boolean asText, List<PackedMessage> messages) {
-        byte[] head = StompCodec.head(frame);
+        byte[] head = StompCodec.encodeHead(frame);
         int size = head.length + frame.body().length() + 1;
         if (out.remaining() < size) {
             int capacity = 2 * Integer.highestOneBit(out.position() + size);

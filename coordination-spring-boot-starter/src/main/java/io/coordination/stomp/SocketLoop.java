@@ -52,7 +52,7 @@ final class SocketLoop implements Executor, AutoCloseable {
             new PriorityQueue<>((first, second) -> Long.signum(first.dueAt - second.dueAt));
 
     // Confined to the loop thread
-    private final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BUFFER_SIZE);
+    private final ByteBuffer readBuffer = ByteBuffer.allocateDirect(READ_BUFFER_SIZE);
 
     SocketLoop() {
         try {
@@ -112,7 +112,7 @@ final class SocketLoop implements Executor, AutoCloseable {
 
     /** Returns an empty buffer for one read. Must be called on the loop thread. */
     ByteBuffer readBuffer() {
-        return bytes.clear();
+        return readBuffer.clear();
     }
 
     boolean isClosed() {

@@ -21,7 +21,7 @@ final class StompCodec {
     private StompCodec() {}
 
     static ByteBuffer write(StompFrame frame) {
-        byte[] head = head(frame);
+        byte[] head = encodeHead(frame);
         return write(
                         head,
                         frame.body(),
@@ -38,7 +38,7 @@ final class StompCodec {
      *
      * @throws IllegalArgumentException if the headers are longer than allowed
      */
-    static byte[] head(StompFrame frame) {
+    static byte[] encodeHead(StompFrame frame) {
         StringBuilder text = new StringBuilder(128).append(frame.command()).append('\n');
         frame.headers().forEach((name, value) -> {
             escape(text, name, frame.command());
@@ -58,17 +58,17 @@ final class StompCodec {
     }
 
     private static void escape(StringBuilder target, String text, StompCommand command) {
-        int unescaped = 0;
+        int segmentStart = 0;
         for (int i = 0; command.hasEscapedHeaders() && i < text.length(); i++) {
-            char next = text.charAt(i);
-            if (next == '\\' || next == ':' || next == '\r' || next == '\n') {
-                target.append(text, unescaped, i)
+            char character = text.charAt(i);
+            if (character == '\\' || character == ':' || character == '\r' || character == '\n') {
+                target.append(text, segmentStart, i)
                         .append('\\')
-                        .append(ESCAPE_CODES.charAt(SPECIAL_CHARACTERS.indexOf(next)));
-                unescaped = i + 1;
+                        .append(ESCAPE_CODES.charAt(SPECIAL_CHARACTERS.indexOf(character)));
+                segmentStart = i + 1;
             }
         }
-        target.append(text.substring(unescaped));
+        target.append(text.substring(segmentStart));
     }
 
     /**
@@ -77,12 +77,12 @@ final class StompCodec {
      * @param head the command and header lines, including their line terminators
      */
     static StompFrame read(String head, Body body) throws BadInputException {
-        int line = head.indexOf('\n');
-        StompCommand command = command(stripCarriageReturn(head.substring(0, line)));
+        int lineEnd = head.indexOf('\n');
+        StompCommand command = parseCommand(stripCarriageReturn(head.substring(0, lineEnd)));
         Map<String, String> headers = new LinkedHashMap<>();
-        for (int next = line + 1; next < head.length(); next = line + 1) {
-            line = head.indexOf('\n', next);
-            String header = stripCarriageReturn(head.substring(next, line));
+        for (int lineStart = lineEnd + 1; lineStart < head.length(); lineStart = lineEnd + 1) {
+            lineEnd = head.indexOf('\n', lineStart);
+            String header = stripCarriageReturn(head.substring(lineStart, lineEnd));
             int colon = header.indexOf(':');
             if (colon < 1) {
                 throw BadInputException.malformed("A header has no name, or no colon after it.");
@@ -98,7 +98,7 @@ final class StompCodec {
         return new StompFrame(command, headers, body);
     }
 
-    private static StompCommand command(String name) throws BadInputException {
+    private static StompCommand parseCommand(String name) throws BadInputException {
         try {
             return StompCommand.valueOf(name);
         } catch (IllegalArgumentException ex) {
@@ -116,8 +116,8 @@ final class StompCodec {
     }
 
     private static String unescape(String text, StompCommand command) throws BadInputException {
-        int next = text.indexOf('\\');
-        if (next < 0 || !command.hasEscapedHeaders()) {
+        int firstBackslash = text.indexOf('\\');
+        if (firstBackslash < 0 || !command.hasEscapedHeaders()) {
             return text;
         }
         StringBuilder unescaped = new StringBuilder(text.length());

@@ -45,7 +45,7 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
         return Optional.ofNullable(headers.get(name));
     }
 
-    String name(String header) throws BadInputException {
+    String requiredHeader(String header) throws BadInputException {
         String value = header(header)
                 .orElseThrow(() ->
                         BadInputException.malformed("A " + command + " frame must have the header " + header + "."));
@@ -56,8 +56,8 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
         return value;
     }
 
-    long number(String header) throws BadInputException {
-        String value = name(header);
+    long numberHeader(String header) throws BadInputException {
+        String value = requiredHeader(header);
         try {
             return Long.parseLong(value);
         } catch (NumberFormatException e) {
@@ -66,7 +66,7 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
     }
 
     long positiveNumberHeader(String header) throws BadInputException {
-        long number = number(header);
+        long number = numberHeader(header);
         if (number < 1) {
             throw BadInputException.malformed(
                     "The header " + header + " of a " + command + " frame must be at least 1, but was " + number + ".");

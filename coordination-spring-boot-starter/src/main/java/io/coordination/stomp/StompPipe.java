@@ -129,27 +129,27 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     }
 
     private void send(List<MessagePacker.PackedMessage> messages, Runnable onSent) {
-        List<ByteBuffer> parts = new ArrayList<>(2 * messages.size());
+        List<ByteBuffer> buffers = new ArrayList<>(2 * messages.size());
         for (MessagePacker.PackedMessage message : messages) {
             int opcode = message.isText() ? WebSocketCodec.TEXT : WebSocketCodec.BINARY;
-            parts.add(WebSocketCodec.head(opcode, message.bytes(), isClient));
-            parts.add(message.bytes());
+            buffers.add(WebSocketCodec.encodeHead(opcode, message.bytes(), isClient));
+            buffers.add(message.bytes());
         }
-        if (parts.isEmpty()) {
+        if (buffers.isEmpty()) {
             onSent.run();
         } else if (!aborted.get() && !closeSent.get()) {
-            connection.write(parts, failure -> {
+            connection.write(buffers, failure -> {
                 if (failure == null) {
                     onSent.run();
                 } else {
-                    abort("sending failed: " + TextSanitizer.failure(failure));
+                    abort("sending failed: " + TextSanitizer.describeFailure(failure));
                 }
             });
         }
     }
 
     private void send(int opcode, ByteBuffer payload, Consumer<@Nullable IOException> onComplete) {
-        connection.write(List.of(WebSocketCodec.head(opcode, payload, isClient), payload), onComplete);
+        connection.write(List.of(WebSocketCodec.encodeHead(opcode, payload, isClient), payload), onComplete);
     }
 
     @Override
@@ -192,11 +192,11 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         recordAcceptance();
         if (!connection.acceptedOrClosed.isDone()) {
             bytesBeforeAcceptance += count;
-            if (bytesBeforeAcceptance > Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE) {
+            if (bytesBeforeAcceptance > Limits.MAX_TOTAL_BYTES_BEFORE_ACCEPTANCE) {
                 failConnection(
                         WebSocketCodec.TOO_LARGE,
                         Cause.TOO_LARGE,
-                        "the other end sent more than " + Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE
+                        "the other end sent more than " + Limits.MAX_TOTAL_BYTES_BEFORE_ACCEPTANCE
                                 + " bytes before the link was accepted");
             }
         }
@@ -248,7 +248,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
             }
         } catch (RuntimeException e) {
             LOG.error("The link to {} was closed because of a bug in this library. Please report this.", remote(), e);
-            abort("internal error: " + TextSanitizer.reason(e.toString()));
+            abort("internal error: " + TextSanitizer.sanitizeReason(e.toString()));
         }
     }
 
@@ -297,7 +297,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
 
     @Override
     public void onFailure(IOException failure) {
-        abort("the connection broke: " + TextSanitizer.failure(failure));
+        abort("the connection broke: " + TextSanitizer.describeFailure(failure));
     }
 
     /** Drops the connection. Idempotent. */

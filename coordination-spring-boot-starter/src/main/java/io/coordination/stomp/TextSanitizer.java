@@ -12,7 +12,7 @@ final class TextSanitizer {
     private TextSanitizer() {}
 
     /** {@return the text, truncated and safe to log, for use as the reason passed to a listener} */
-    static String reason(String text) {
+    static String sanitizeReason(String text) {
         return LogText.of(truncate(text, Limits.MAX_REASON_LENGTH));
     }
 
@@ -25,13 +25,13 @@ final class TextSanitizer {
         return text.substring(0, end);
     }
 
-    static String failure(Throwable failure) {
+    static String describeFailure(Throwable failure) {
         String message = failure.getMessage();
-        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : reason(message);
+        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : sanitizeReason(message);
     }
 
     /** Truncates the reason to fit into a close frame. */
-    static String closeReason(String reason) {
+    static String toCloseReason(String reason) {
         String truncated = truncate(LogText.of(reason), MAX_CLOSE_REASON_BYTES);
         while (truncated.getBytes(StandardCharsets.UTF_8).length > MAX_CLOSE_REASON_BYTES) {
             truncated = truncate(truncated, truncated.length() - 1);

@@ -33,7 +33,7 @@ final class WebSocketCodec {
     private static final int RESERVED = 0x70;
     private static final int FIN = 0x80;
     private static final int MASKED = 0x80;
-    private static final int SHORT_LENGTH = 0x7f;
+    private static final int LENGTH_MASK = 0x7f;
     private static final int EXTENDED_LENGTH_16 = 126;
     private static final int EXTENDED_LENGTH_64 = 127;
     private static final int MAX_CONTROL_PAYLOAD = 125;
@@ -112,7 +112,7 @@ final class WebSocketCodec {
         if (head.position() < 2) {
             return 2;
         }
-        int length = head.get(1) & SHORT_LENGTH;
+        int length = head.get(1) & LENGTH_MASK;
         int extendedLengthBytes =
                 length == EXTENDED_LENGTH_16 ? Short.BYTES : length == EXTENDED_LENGTH_64 ? Long.BYTES : 0;
         return 2 + extendedLengthBytes + ((head.get(1) & MASKED) == 0 ? 0 : Integer.BYTES);
@@ -120,7 +120,7 @@ final class WebSocketCodec {
 
     private void startFrame() throws ProtocolViolationException {
         int firstByte = head.get(0);
-        int length = head.get(1) & SHORT_LENGTH;
+        int length = head.get(1) & LENGTH_MASK;
         boolean masked = (head.get(1) & MASKED) != 0;
         opcode = firstByte & OPCODE_MASK;
         isFinalFragment = (firstByte & FIN) != 0;
@@ -146,7 +146,7 @@ final class WebSocketCodec {
         }
         isInPayload = true;
         if (remaining == 0) {
-            finish();
+            finishFrame();
         }
     }
 
@@ -180,11 +180,11 @@ final class WebSocketCodec {
             listener.onData(chunk, messageOpcode == TEXT);
         }
         if (remaining == 0) {
-            finish();
+            finishFrame();
         }
     }
 
-    private void finish() throws ProtocolViolationException {
+    private void finishFrame() throws ProtocolViolationException {
         isInPayload = false;
         if (opcode >= CLOSE) {
             byte[] payload = new byte[controlPayload.flip().remaining()];
@@ -193,7 +193,7 @@ final class WebSocketCodec {
                 listener.onPing(payload);
             } else if (opcode == CLOSE) {
                 isClosed = true;
-                listener.onClosed(closeReason(payload));
+                listener.onClosed(parseCloseReason(payload));
             }
         } else if (isFinalFragment) {
             requireUtf8(
@@ -208,7 +208,7 @@ final class WebSocketCodec {
      *
      * @param payload the payload of a close frame: empty, or a code optionally followed by text
      */
-    private static String closeReason(byte[] payload) throws ProtocolViolationException {
+    private static String parseCloseReason(byte[] payload) throws ProtocolViolationException {
         require(payload.length != 1, "a close frame has an incomplete code");
         ByteBuffer bytes = ByteBuffer.wrap(payload);
         int code = bytes.hasRemaining() ? bytes.getShort() & 0xffff : NORMAL_CLOSURE;
@@ -248,16 +248,16 @@ final class WebSocketCodec {
     }
 
     /** Returns the frame head for this payload. For a client, also masks the payload in place. */
-    static ByteBuffer head(int opcode, ByteBuffer payload, boolean isClient) {
+    static ByteBuffer encodeHead(int opcode, ByteBuffer payload, boolean isClient) {
         int length = payload.remaining();
-        int masked = isClient ? MASKED : 0;
+        int maskBit = isClient ? MASKED : 0;
         ByteBuffer head = ByteBuffer.allocate(MAX_HEAD_BYTES).put((byte) (FIN | opcode));
         if (length <= MAX_CONTROL_PAYLOAD) {
-            head.put((byte) (masked | length));
+            head.put((byte) (maskBit | length));
         } else if (length <= 0xffff) {
-            head.put((byte) (masked | EXTENDED_LENGTH_16)).putShort((short) length);
+            head.put((byte) (maskBit | EXTENDED_LENGTH_16)).putShort((short) length);
         } else {
-            head.put((byte) (masked | EXTENDED_LENGTH_64)).putLong(length);
+            head.put((byte) (maskBit | EXTENDED_LENGTH_64)).putLong(length);
         }
         if (isClient) {
             int maskingKey = MASKING_KEY_RANDOM.nextInt();
@@ -268,7 +268,7 @@ final class WebSocketCodec {
     }
 
     static ByteBuffer closePayload(int code, String reason) {
-        byte[] text = TextSanitizer.closeReason(reason).getBytes(StandardCharsets.UTF_8);
+        byte[] text = TextSanitizer.toCloseReason(reason).getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(Short.BYTES + text.length)
                 .putShort((short) code)
                 .put(text)
@@ -278,14 +278,14 @@ final class WebSocketCodec {
     /** Masks or unmasks the bytes between position and limit. */
     private static void mask(ByteBuffer bytes, int maskingKey) {
         ByteBuffer view = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
-        int next = 0;
-        int finish = view.limit();
+        int index = 0;
+        int limit = view.limit();
         long wideKey = (long) maskingKey << Integer.SIZE | maskingKey & 0xffffffffL;
-        for (; next <= finish - Long.BYTES; next += Long.BYTES) {
-            view.putLong(next, view.getLong(next) ^ wideKey);
+        for (; index <= limit - Long.BYTES; index += Long.BYTES) {
+            view.putLong(index, view.getLong(index) ^ wideKey);
         }
-        for (int rest = 0; next < finish; next++, rest++) {
-            view.put(next, (byte) (view.get(next) ^ maskingKey >>> Byte.SIZE * rest));
+        for (int keyIndex = 0; index < limit; index++, keyIndex++) {
+            view.put(index, (byte) (view.get(index) ^ maskingKey >>> Byte.SIZE * keyIndex));
         }
     }
 }

@@ -73,34 +73,34 @@ public abstract class ExampleFixture {
     /** The business logic of the application. Records the calls that examples make. */
     public static class Shop {
 
-        final List<String> done = new CopyOnWriteArrayList<>();
+        final List<String> calls = new CopyOnWriteArrayList<>();
 
         public void ship(long id) {
-            done.add("ship " + id);
+            calls.add("ship " + id);
         }
 
         public void invoice() {
-            done.add("invoice");
+            calls.add("invoice");
         }
 
         public void bill(long tenant) {
-            done.add("bill " + tenant);
+            calls.add("bill " + tenant);
         }
 
         public void settleUntil(Instant time) {
-            done.add("settleUntil " + time);
+            calls.add("settleUntil " + time);
         }
 
         public boolean expire() {
-            return done.add("expire");
+            return calls.add("expire");
         }
 
         public boolean accepts(Order order) {
-            return done.add("accepts " + order);
+            return calls.add("accepts " + order);
         }
 
         public Receipt charge(Order order) {
-            done.add("charge " + order);
+            calls.add("charge " + order);
             return new Receipt(order.id());
         }
 
@@ -113,15 +113,15 @@ public abstract class ExampleFixture {
         }
 
         public void refund(Order order) {
-            done.add("refund " + order);
+            calls.add("refund " + order);
         }
 
         public void sell(String seat, FencingToken token) {
-            done.add("sell " + seat + " " + token);
+            calls.add("sell " + seat + " " + token);
         }
 
         public void mark(String seat) {
-            done.add("mark " + seat);
+            calls.add("mark " + seat);
         }
     }
 }

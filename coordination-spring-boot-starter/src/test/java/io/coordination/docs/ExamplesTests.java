@@ -82,7 +82,7 @@ class ExamplesTests {
                         for (Method method : type.getDeclaredMethods()) {
                             invokeExampleMethod(method, context);
                         }
-                        List<String> calls = context.getBean(ExampleFixture.Shop.class).done;
+                        List<String> calls = context.getBean(ExampleFixture.Shop.class).calls;
                         SHOP_CALL
                                 .matcher(example.text())
                                 .results()

@@ -42,7 +42,7 @@ class ApplicationIsolationTests {
     }
 
     @Test
-    void applicationsShareRowsInTablesOfFirstRelease() throws Exception {
+    void applicationsShareRowsWithoutApplicationColumn() throws Exception {
         List<Boolean> isolated = checkIsolation("shared_", APPLICATION_COLUMN);
         assertThat(isolated).containsExactly(false, false, false);
     }

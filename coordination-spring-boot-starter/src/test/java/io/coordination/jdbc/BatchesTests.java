@@ -46,11 +46,11 @@ class BatchesTests {
 
     @Test
     void eachRequestInAFullBatchGetsItsOwnResponse() throws Exception {
-        List<LeaseRequest> otherRequests = requests(LeaseBatches.MAXIMUM_SIZE, "b").stream()
+        List<LeaseRequest> otherRequests = createRequests(LeaseBatches.MAXIMUM_SIZE, "b").stream()
                 .filter(BatchesTests::isHeldByOther)
                 .toList();
         assertThat(joinAll(store.batches.acquire(otherRequests))).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
-        List<LeaseRequest> ownRequests = requests(LeaseBatches.MAXIMUM_SIZE, "a");
+        List<LeaseRequest> ownRequests = createRequests(LeaseBatches.MAXIMUM_SIZE, "a");
         List<Boolean> isFree =
                 ownRequests.stream().map(request -> !isHeldByOther(request)).toList();
 
@@ -66,14 +66,14 @@ class BatchesTests {
 
         assertThat(joinAll(store.batches.renew(otherRequests)))
                 .allSatisfy(answer -> assertThat(answer).isEqualTo(new RenewAnswer.Renewed(new Moment(0, 0), false)));
-        assertThat(joinAll(store.batches.acquire(requests(LeaseBatches.MAXIMUM_SIZE, "c"))))
+        assertThat(joinAll(store.batches.acquire(createRequests(LeaseBatches.MAXIMUM_SIZE, "c"))))
                 .map(AcquireAnswer.Granted.class::isInstance)
                 .isEqualTo(isFree);
     }
 
     @Test
     void eachLeaseInABatchIsRenewedForItsOwnDuration() throws Exception {
-        List<LeaseRequest> held = requests(3, "a");
+        List<LeaseRequest> held = createRequests(3, "a");
         joinAll(store.batches.acquire(held));
 
         joinAll(store.batches.renew(IntStream.range(0, 3)
@@ -85,14 +85,14 @@ class BatchesTests {
                         held.get(i).sentAt()))
                 .toList()));
 
-        assertThat(joinAll(store.batches.acquire(requests(3, "b"))))
+        assertThat(joinAll(store.batches.acquire(createRequests(3, "b"))))
                 .map(busy -> ((AcquireAnswer.Busy) busy).remaining().toHours())
                 .containsExactly(2L, 3L, 4L);
     }
 
     @Test
     void badRequestDoesNotFailTheRestOfTheBatch() throws Exception {
-        List<LeaseRequest> requests = requests(20, "a");
+        List<LeaseRequest> requests = createRequests(20, "a");
         store.corruptLock(requests.get(7).resource());
 
         List<CompletableFuture<AcquireAnswer>> answers = new ArrayList<>(store.batches.acquire(requests));
@@ -104,23 +104,23 @@ class BatchesTests {
     @Test
     void batchesInOppositeOrderGrantEachLockOnce() throws Exception {
         for (int round = 0; round < 5; round++) {
-            List<LeaseRequest> ascending = requests(100, "a");
-            List<LeaseRequest> descending = new ArrayList<>(requests(100, "b"));
+            List<LeaseRequest> ascending = createRequests(100, "a");
+            List<LeaseRequest> descending = new ArrayList<>(createRequests(100, "b"));
             Collections.reverse(descending);
 
             List<Resource> granted =
-                    runConcurrently(Stream.of(ascending, descending).<Callable<List<Resource>>>map(requests -> () -> {
-                        List<AcquireAnswer> answers = joinAll(store.batches.acquire(requests));
+                    runConcurrently(Stream.of(ascending, descending).<Callable<List<Resource>>>map(batch -> () -> {
+                        List<AcquireAnswer> answers = joinAll(store.batches.acquire(batch));
                         return IntStream.range(0, 100)
                                 .filter(i -> answers.get(i) instanceof AcquireAnswer.Granted)
-                                .mapToObj(i -> requests.get(i).resource())
+                                .mapToObj(i -> batch.get(i).resource())
                                 .toList();
                     }));
 
             assertThat(granted).hasSize(100).doesNotHaveDuplicates();
             runConcurrently(Stream.of(ascending, descending)
-                    .<Callable<List<ReleaseAnswer>>>map(requests -> () -> joinAll(store.batches.release(
-                            requests.stream().map(item -> releaseOf(item)).toList()))));
+                    .<Callable<List<ReleaseAnswer>>>map(batch -> () -> joinAll(store.batches.release(
+                            batch.stream().map(request -> releaseOf(request)).toList()))));
         }
     }
 
@@ -128,8 +128,8 @@ class BatchesTests {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             List<T> results = new ArrayList<>();
-            for (Future<List<T>> item : threads.invokeAll(calls.toList())) {
-                results.addAll(item.get());
+            for (Future<List<T>> future : threads.invokeAll(calls.toList())) {
+                results.addAll(future.get());
             }
             return results;
         } finally {
@@ -141,7 +141,7 @@ class BatchesTests {
         return request.resource().key().endsWith("7");
     }
 
-    private static List<LeaseRequest> requests(int count, String node) {
+    private static List<LeaseRequest> createRequests(int count, String node) {
         return IntStream.range(0, count)
                 .mapToObj(seat -> request(Resource.of("seat", "" + seat), node))
                 .toList();

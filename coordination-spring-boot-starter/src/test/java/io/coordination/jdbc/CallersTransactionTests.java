@@ -186,7 +186,7 @@ class CallersTransactionTests {
         JdbcTemplate jdbc = new JdbcTemplate(dataSource);
         TransactionScenario.transaction(dataSource).executeWithoutResult(status -> {
             AtomicStateManager<String, String> order = states.of(ORDER, key);
-            Object unused = order.watch((before, now) -> TransactionScenario.transaction(dataSource)
+            Object unused = order.watch((before, after) -> TransactionScenario.transaction(dataSource)
                     .executeWithoutResult(
                             innerStatus -> jdbc.update("insert into sale (seat, token) values (?, 1)", key)));
             pay(order);
@@ -249,7 +249,7 @@ class CallersTransactionTests {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
                 AtomicStateManager<String, String> order = test.states.of(ORDER, key);
-                Object unused = order.watch((before, now) -> test.notifiedKeys.add(key));
+                Object unused = order.watch((before, after) -> test.notifiedKeys.add(key));
                 pay(order);
             }
 
@@ -445,8 +445,8 @@ class CallersTransactionTests {
                         new JdbcTemplate(dataSource).update("insert into sale (seat, token) values (?, 1)", key));
     }
 
-    private boolean rowExists(String rows, String key) {
-        Integer count = externalJdbc.queryForObject("select count(*) from " + rows, Integer.class, key);
+    private boolean rowExists(String tableAndCondition, String key) {
+        Integer count = externalJdbc.queryForObject("select count(*) from " + tableAndCondition, Integer.class, key);
         return count != null && count > 0;
     }
 

@@ -27,25 +27,28 @@ final class DatabaseProcess {
 
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
-    private final Path folder;
+    private final Path directory;
     private final Path log;
 
     DatabaseProcess(String name) {
         try {
-            folder = Files.createTempDirectory("coordination-" + name);
-            log = folder.resolve("log");
+            directory = Files.createTempDirectory("coordination-" + name);
+            log = directory.resolve("log");
             if (IS_ROOT) {
                 Files.setOwner(
-                        folder,
-                        folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+                        directory,
+                        directory
+                                .getFileSystem()
+                                .getUserPrincipalLookupService()
+                                .lookupPrincipalByName("nobody"));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     /** Runs the program that creates the database files. */
@@ -77,7 +80,7 @@ final class DatabaseProcess {
         command.addAll(List.of(arguments));
         try {
             return new ProcessBuilder(command)
-                    .directory(folder.toFile())
+                    .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(Redirect.appendTo(log.toFile()))
                     .start();
@@ -100,6 +103,6 @@ final class DatabaseProcess {
         server.destroyForcibly();
         children.forEach(ProcessHandle::destroyForcibly);
         server.onExit().join();
-        FileSystemUtils.deleteRecursively(folder.toFile());
+        FileSystemUtils.deleteRecursively(directory.toFile());
     }
 }

@@ -110,7 +110,7 @@ class DedicatedConnectionsTests {
                         test -> new TransactionAwareDataSourceProxy(
                                 new LazyConnectionDataSourceProxy(test.createHikariPool()))),
                 Named.of("an AOP proxy", test -> (DataSource) new ProxyFactory(test.createHikariPool()).getProxy()),
-                Named.of("routing with a default", DedicatedConnectionsTests::routing),
+                Named.of("routing with a default", DedicatedConnectionsTests::createRoutingDataSource),
                 Named.of("Tomcat", DedicatedConnectionsTests::createTomcatPool),
                 Named.of("DBCP", DedicatedConnectionsTests::createDbcpPool),
                 Named.of("c3p0", DedicatedConnectionsTests::createC3p0Pool),
@@ -252,7 +252,7 @@ class DedicatedConnectionsTests {
         return pool;
     }
 
-    private DataSource routing() {
+    private DataSource createRoutingDataSource() {
         AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
             @Override
             protected Object determineCurrentLookupKey() {

@@ -222,15 +222,15 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
     /** Waits until the tables contain no more messages, deliveries or keys for the topic. */
     void awaitEmptyTables() {
         DurableTables tables = new DurableTables(table, cluster, dataSource, dataSource);
-        String cursors = " in (select id from " + tables.cursor + " where scope_id = '" + tables.scope + "')";
+        String inCursorIds = " in (select id from " + tables.cursor + " where scope_id = '" + tables.scope + "')";
         Stream.of(
                         table.name() + " where application = '" + application + "'",
-                        tables.log + " where topic_id" + cursors,
-                        tables.delivery + " where listener_id" + cursors,
-                        tables.key + " where listener_id" + cursors)
-                .forEach(rows ->
-                        eventually(() -> assertThat(jdbc.queryForObject("select count(*) from " + rows, Long.class))
-                                .as(rows)
+                        tables.log + " where topic_id" + inCursorIds,
+                        tables.delivery + " where listener_id" + inCursorIds,
+                        tables.key + " where listener_id" + inCursorIds)
+                .forEach(tableAndCondition -> eventually(
+                        () -> assertThat(jdbc.queryForObject("select count(*) from " + tableAndCondition, Long.class))
+                                .as(tableAndCondition)
                                 .isZero()));
     }
 

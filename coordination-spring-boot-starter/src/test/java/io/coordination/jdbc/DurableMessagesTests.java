@@ -195,17 +195,17 @@ class DurableMessagesTests {
 
     @Test
     void abandonedMessagesAreTakenOverWithoutDuplicates() {
-        ProcessId dead = new ProcessId("box-b", 1);
+        ProcessId deadOwner = new ProcessId("box-b", 1);
         ProcessId deadSender = new ProcessId("box-b", 1L << 62 | 1);
         List<String> payloads =
                 IntStream.range(0, 200).mapToObj(number -> "message " + number).toList();
         List<Row> rows = payloads.stream()
-                .map(payload -> outbox.add(dead, TOPIC, Body.of(payload.getBytes(StandardCharsets.UTF_8))))
+                .map(payload -> outbox.add(deadOwner, TOPIC, Body.of(payload.getBytes(StandardCharsets.UTF_8))))
                 .toList();
         List<MessageId> ids = IntStream.rangeClosed(1, 10)
                 .mapToObj(number -> new MessageId(deadSender, number))
                 .toList();
-        assertThat(outbox.claim(rows.subList(0, 10), dead, ids)).hasSize(10);
+        assertThat(outbox.claim(rows.subList(0, 10), deadOwner, ids)).hasSize(10);
         handleOnce("box-a", ids.get(4));
 
         startInstance("box-a", fastScanScheduler());
@@ -239,7 +239,7 @@ class DurableMessagesTests {
     }
 
     @Test
-    void rowsNumberedByTheirOwnerCannotBeClaimed() {
+    void rowsClaimedByTheirOwnerCannotBeClaimedByOthers() {
         ProcessId owner = new ProcessId("box-a", 1);
         ProcessId otherInstance = new ProcessId("box-b", 1);
         List<Row> rows = List.of(outbox.add(owner, TOPIC, Body.of(new byte[0])));
@@ -283,18 +283,18 @@ class DurableMessagesTests {
     }
 
     @Test
-    void inboxForgetsEndedSendersWithoutPendingMessages() {
+    void inboxPurgesTerminatedSendersWithoutPendingMessages() {
         ProcessId running = new ProcessId("box-b", 1);
-        ProcessId ended = new ProcessId("box-b", 1L << 62 | 2);
+        ProcessId terminated = new ProcessId("box-b", 1L << 62 | 2);
         ProcessId withPendingRows = new ProcessId("box-b", 1L << 62 | 3);
-        List.of(running, ended, withPendingRows).forEach(sender -> handleOnce("box-a", new MessageId(sender, 1)));
+        List.of(running, terminated, withPendingRows).forEach(sender -> handleOnce("box-a", new MessageId(sender, 1)));
         List<Row> rows = List.of(outbox.add(running, TOPIC, Body.of(new byte[0])));
         assertThat(outbox.claim(rows, new ProcessId("box-c", 1), List.of(new MessageId(withPendingRows, 2))))
                 .hasSize(1);
 
         startInstance("box-a");
 
-        await().until(() -> !inbox("box-a").senders().contains(ended));
+        await().until(() -> !inbox("box-a").senders().contains(terminated));
         assertThat(inbox("box-a").senders()).containsExactlyInAnyOrder(running, withPendingRows);
     }
 

@@ -245,7 +245,7 @@ class DurableTopicsTests {
         }
     }
 
-    private static Body bodyOf(String bodyOf) {
-        return Body.of(bodyOf.getBytes(StandardCharsets.UTF_8));
+    private static Body bodyOf(String text) {
+        return Body.of(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -161,7 +161,7 @@ class EncryptedWakeUpsTests {
     }
 
     private void assertWoken(Instance... expected) {
-        assertThat(instances.stream().filter(item -> item.wakeUps().contains(ACCOUNT)))
+        assertThat(instances.stream().filter(instance -> instance.wakeUps().contains(ACCOUNT)))
                 .containsExactly(expected);
     }
 
@@ -181,9 +181,9 @@ class EncryptedWakeUpsTests {
         String endMarker = SharedWakeUps.text(SharedWakeUps.EVERYBODY, holder.sendMarker());
         List<String> payloads = new ArrayList<>();
         while (!payloads.contains(endMarker)) {
-            for (PGNotification item :
+            for (PGNotification notification :
                     unprivilegedConnection.unwrap(PGConnection.class).getNotifications(1_000)) {
-                payloads.add(item.getParameter());
+                payloads.add(notification.getParameter());
             }
         }
         payloads.removeIf(text -> text.startsWith("\nmarker\n"));
@@ -251,7 +251,7 @@ class EncryptedWakeUpsTests {
                     .pollInterval(Duration.ofMillis(5))
                     .until(() -> received.contains(endMarker));
             List<Resource> wakeUps = received.stream()
-                    .filter(item -> !item.name().equals("marker"))
+                    .filter(resource -> !resource.name().equals("marker"))
                     .toList();
             received.clear();
             return wakeUps;

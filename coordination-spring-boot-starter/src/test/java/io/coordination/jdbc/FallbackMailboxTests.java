@@ -197,7 +197,7 @@ class FallbackMailboxTests {
     }
 
     @Test
-    void holderWithoutNotificationsAssumesWaiters() throws SQLException {
+    void grantAssumesWaitersWhenNotificationsAreUnavailable() throws SQLException {
         PostgresWakeUps wakeUps = listen(dataSourceWithoutNotifications());
         JdbcLeaseStore store =
                 new JdbcLeaseStore(database, StoppedClock.newTable(database), TIMEOUT, wakeUps.wakeUps());

@@ -71,7 +71,7 @@ class HandOverTests {
     }
 
     @Test
-    void wokenWaiterThatGivesUpWakesTheNext() throws Exception {
+    void wokenWaiterThatGivesUpWakesNextWaiter() throws Exception {
         release(holder);
         assertThat(fixture.wakeUps()).containsExactly(wakeUpFor(waiters.get(0)));
 
@@ -97,7 +97,7 @@ class HandOverTests {
     }
 
     @Test
-    void waiterOfEarlierReleaseIsWokenByBroadcast() throws Exception {
+    void legacyWaiterIsWokenByBroadcast() throws Exception {
         fixture.simulateLegacyWaiter();
 
         release(holder);

@@ -57,7 +57,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void runningReceiverKeepsTopicRowButNotEndedProcessRow() throws Exception {
+    void runningReceiverKeepsTopicRowButDropsStoppedSenderRow() throws Exception {
         new Instance("a").linkedTo(PUBLISHER).handle(PUBLISHER, 1).handle(TOPIC, 1);
         Instance restarted = new Instance("a");
 
@@ -70,7 +70,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void lateReturningReceiverKeepsItsRows() throws Exception {
+    void receiverKeepsItsRowsAfterLongDowntime() throws Exception {
         new Instance("a").handle(TOPIC, 1);
         advanceDays(30);
 
@@ -159,7 +159,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void lastUseRowsAreHiddenAndDeletedWithTheirRow() throws Exception {
+    void lastUseRowsAreHiddenAndDeletedWithInboxRow() throws Exception {
         Instance instance = new Instance("a").handle(TOPIC, 1);
         assertThat(instance.inbox.senders()).containsExactly(TOPIC);
 
@@ -182,7 +182,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void runningHandlerBlocksNeitherSweepNorForget() throws Exception {
+    void runningHandlerDoesNotBlockSweepOrForget() throws Exception {
         new Instance("old").handle(TOPIC, 1);
         Instance busy = new Instance("new").handle(PUBLISHER, 1).handle(TOPIC, 1);
 

@@ -42,14 +42,14 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void firstTokenPasses() {
+    void firstTokenIsAccepted() {
         sell(seat, 7);
 
         assertThat(sales(seat)).containsExactly(7L);
     }
 
     @Test
-    void sameTokenPassesAgain() {
+    void sameTokenIsAcceptedAgain() {
         sell(seat, 7);
         sell(seat, 7);
 
@@ -107,7 +107,7 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void longestNameAndKeyFit() {
+    void maximumLengthNameAndKeyAreSupported() {
         String unique = UUID.randomUUID().toString();
         Resource longest = Resource.of(unique, "k".repeat(Resource.LONGEST - unique.length()));
         sell(longest, 7);

@@ -117,7 +117,7 @@ class JdbcInboxTests {
     }
 
     @Test
-    void laterProcessWaitsForOutcomeOfEarlierOne() throws Exception {
+    void concurrentDuplicateWaitsForFirstHandlerToCommit() throws Exception {
         CountDownLatch handlerStarted = new CountDownLatch(1);
         CountDownLatch proceed = new CountDownLatch(1);
         AtomicInteger handledByLater = new AtomicInteger();

@@ -55,7 +55,7 @@ class JdbcLeaseStoreTests {
             try (Connection connection = pool.getConnection()) {
                 setTimeZone(connection, zone);
                 long before = currentTimeMicros();
-                long now = now(connection);
+                long now = queryDatabaseTime(connection);
                 assertThat(now).as(zone).isBetween(before - 1_000_000, currentTimeMicros() + 1_000_000);
                 setTimeZone(connection, "UTC");
             }
@@ -67,7 +67,7 @@ class JdbcLeaseStoreTests {
         JdbcTransactionManager transactionManager = new JdbcTransactionManager(pool);
         TransactionStatus transaction = transactionManager.getTransaction(TransactionDefinition.withDefaults());
         try {
-            long transactionStart = now(DataSourceUtils.getConnection(pool));
+            long transactionStart = queryDatabaseTime(DataSourceUtils.getConnection(pool));
             while (currentTimeMicros() < transactionStart + 20_000) {
                 Thread.onSpinWait();
             }
@@ -138,9 +138,9 @@ class JdbcLeaseStoreTests {
         return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     }
 
-    private long now(Connection connection) throws SQLException {
-        String now = Dialect.of(connection).now();
-        try (PreparedStatement select = connection.prepareStatement("select " + now);
+    private long queryDatabaseTime(Connection connection) throws SQLException {
+        String nowExpression = Dialect.of(connection).now();
+        try (PreparedStatement select = connection.prepareStatement("select " + nowExpression);
                 ResultSet row = select.executeQuery()) {
             row.next();
             return row.getLong(1);

@@ -76,7 +76,7 @@ class JdbcMinimumHoldTests extends MinimumHoldCases {
     }
 
     @Test
-    void eachHoldInFullBatchKeepsItsOwnLength() throws Exception {
+    void eachHoldInFullBatchKeepsItsOwnDuration() throws Exception {
         List<LeaseRequest> holds = IntStream.range(0, LeaseBatches.MAXIMUM_SIZE)
                 .mapToObj(tenant -> request(Resource.named("billing-" + tenant), Duration.ofHours(tenant + 1)))
                 .toList();

@@ -45,7 +45,7 @@ public final class MySql {
     private static int start() {
         Path mysqld = ServerProgram.MYSQL.find();
         DatabaseProcess process = new DatabaseProcess("mysql");
-        String dataDirOption = "--datadir=" + process.folder().resolve("data");
+        String dataDirOption = "--datadir=" + process.directory().resolve("data");
         // Commits must be visible to other connections, but need not survive a power failure
         String noFlushOption = "--innodb-flush-method=nosync";
         process.initialize(mysqld, "--no-defaults", "--initialize-insecure", dataDirOption, noFlushOption);

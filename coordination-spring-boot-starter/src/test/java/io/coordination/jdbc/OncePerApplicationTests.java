@@ -105,7 +105,7 @@ class OncePerApplicationTests {
     }
 
     @Test
-    void commitCallbackMessagesAreHandledButRolledBackOnesAreNot() {
+    void commitCallbackMessagesAreHandledAndRolledBackOnesDropped() {
         Instance instance = shop.start("a", shippingSubscriber());
 
         TransactionScenario.transaction(shop.dataSource).executeWithoutResult(status -> {

@@ -39,7 +39,7 @@ class PermitSearchTests {
     }
 
     @Test
-    void singleRequestFindsLastFreePermitOrNone() throws Exception {
+    void searchFindsOnlyFreePermitOrReportsNoneFree() throws Exception {
         List<LeaseRequest> held = IntStream.range(0, LIMIT)
                 .mapToObj(number -> plainRequest(FIRST_PERMIT.plus(number), "b"))
                 .toList();
@@ -59,7 +59,7 @@ class PermitSearchTests {
     }
 
     @Test
-    void searchIsIndependentOfLocaleDigits() throws Exception {
+    void searchWorksInLocaleWithNonAsciiDigits() throws Exception {
         Locale originalLocale = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
         try {
@@ -102,17 +102,17 @@ class PermitSearchTests {
 
     @Test
     void batchReleasesPermitOnlyForMatchingTicket() throws Exception {
-        LeaseRequest served = plainRequest(FIRST_PERMIT, "a");
+        LeaseRequest granted = plainRequest(FIRST_PERMIT, "a");
         LeaseRequest earlier = plainRequest(FIRST_PERMIT, "a");
-        fixture.store.acquire(served);
+        fixture.store.acquire(granted);
 
         fixture.batches
                 .release(List.of(
                         LeaseStoreFixture.releaseOf(earlier),
-                        LeaseStoreFixture.releaseOf(served.only(FIRST_PERMIT.plus(1)))))
+                        LeaseStoreFixture.releaseOf(granted.only(FIRST_PERMIT.plus(1)))))
                 .forEach(CompletableFuture::join);
 
-        assertThat(fixture.store.renew(served)).isInstanceOf(RenewAnswer.Renewed.class);
+        assertThat(fixture.store.renew(granted)).isInstanceOf(RenewAnswer.Renewed.class);
     }
 
     private List<AcquireAnswer> acquireAll(List<LeaseRequest> requests) throws Exception {

@@ -21,12 +21,12 @@ class PostgresWakeUpsTests {
     private static final Resource SEAT = Resource.of("seat", "ünïcödé 'quoted'");
 
     @Test
-    void releaseWakesAllWhileRequestNotifiesOnlyHolder() {
+    void releaseWakesAllInstancesButRequestNotifiesOnlyHolder() {
         DataSource pool = RealDatabase.POSTGRESQL.dataSource();
         try (PostgresWakeUps local = new PostgresWakeUps(pool, new ProcessId("here", 1), TIMEOUT);
                 PostgresWakeUps remote = new PostgresWakeUps(pool, new ProcessId("there", 1), TIMEOUT)) {
-            List<Resource> receivedLocally = received(local.wakeUps());
-            List<Resource> receivedRemotely = received(remote.wakeUps());
+            List<Resource> receivedLocally = recordWakeUps(local.wakeUps());
+            List<Resource> receivedRemotely = recordWakeUps(remote.wakeUps());
             // Notifications sent before the listener has started are lost
             Awaitility.await().until(() -> {
                 local.wakeUps().free(SEAT);
@@ -45,7 +45,7 @@ class PostgresWakeUpsTests {
     void brokenConnectionIsReplaced() {
         DataSource pool = RealDatabase.POSTGRESQL.dataSource();
         try (PostgresWakeUps wakeUps = new PostgresWakeUps(pool, new ProcessId("here", 1), TIMEOUT)) {
-            List<Resource> received = received(wakeUps.wakeUps());
+            List<Resource> received = recordWakeUps(wakeUps.wakeUps());
             awaitWakeUp(wakeUps, received);
 
             new JdbcTemplate(pool)
@@ -70,7 +70,7 @@ class PostgresWakeUpsTests {
         });
     }
 
-    private static List<Resource> received(SharedWakeUps wakeUps) {
+    private static List<Resource> recordWakeUps(SharedWakeUps wakeUps) {
         List<Resource> received = new CopyOnWriteArrayList<>();
         Object unused = wakeUps.subscribe(received::add);
         return received;

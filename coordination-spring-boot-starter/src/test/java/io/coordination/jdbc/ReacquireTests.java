@@ -39,7 +39,7 @@ class ReacquireTests {
 
     @ParameterizedTest
     @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
-    void onlyHolderReacquiresAndOnlyWithoutWaiters(String storeName) throws Exception {
+    void reacquireSucceedsOnlyForHolderWithoutWaiters(String storeName) throws Exception {
         BlockingLeaseStore store = store(storeName);
         assertThat(store.reacquire(request(1).ticket(), request(2)))
                 .as("never acquired")

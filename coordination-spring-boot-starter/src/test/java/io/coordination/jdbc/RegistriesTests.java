@@ -124,7 +124,7 @@ class RegistriesTests {
 
     @ParameterizedTest
     @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
-    void nodeIdHasOneClaimantUntilReleaseOrExpiry(String store) {
+    void nodeIdHasOneClaimantUntilReleasedOrExpired(String store) {
         NodeIdReservations reservations = store.equals("REDIS")
                 ? redisRegistry()
                 : jdbcRegistry(RealDatabase.valueOf(store).dataSource());

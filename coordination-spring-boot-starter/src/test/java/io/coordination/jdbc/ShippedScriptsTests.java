@@ -63,7 +63,7 @@ class ShippedScriptsTests {
 
     @ParameterizedTest
     @MethodSource("io.coordination.jdbc.ReleasedTablesTests#releases")
-    void scriptsUpToReleaseCreateItsTables(String release) throws IOException {
+    void scriptsCreateSameTablesAsReleasedJar(String release) throws IOException {
         int count = RELEASES.stream().map(Release::name).toList().indexOf(release) + 1;
         String scripts = RELEASES.stream()
                 .limit(count)

@@ -43,8 +43,8 @@ final class StoppedClock {
     }
 
     /** Returns a data source whose statements use a different expression for the current time. */
-    static DataSource withTimeExpression(DataSource pool, String now) {
-        String defaultNow = Dialect.of(new JdbcTemplate(pool)).now();
+    static DataSource withTimeExpression(DataSource pool, String timeExpression) {
+        String defaultTimeExpression = Dialect.of(new JdbcTemplate(pool)).now();
         return new DelegatingDataSource(pool) {
 
             @Override
@@ -53,7 +53,7 @@ final class StoppedClock {
                 return (Connection) Proxy.newProxyInstance(
                         Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
                             if (method.getName().equals("prepareStatement")) {
-                                args[0] = ((String) args[0]).replace(defaultNow, now);
+                                args[0] = ((String) args[0]).replace(defaultTimeExpression, timeExpression);
                             }
                             try {
                                 return method.invoke(connection, args);

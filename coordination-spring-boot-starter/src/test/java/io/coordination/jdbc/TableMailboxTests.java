@@ -15,18 +15,18 @@ class TableMailboxTests {
     @ParameterizedTest
     @StoreSource
     void largeBacklogDoesNotStarveOtherSenders(RealDatabase realDatabase) {
-        DataSource database = realDatabase.dataSource();
-        RealDatabase.runScript(database, MailboxTable.SCRIPT, sql -> sql);
-        TableMailbox receiver = mailbox(database, "a");
+        DataSource dataSource = realDatabase.dataSource();
+        RealDatabase.runScript(dataSource, MailboxTable.SCRIPT, sql -> sql);
+        TableMailbox receiver = mailbox(dataSource, "a");
         List<String> received = new ArrayList<>();
         receiver.open(received::add);
         List<String> backlog =
                 IntStream.range(0, 600).mapToObj(i -> "busy " + i).toList();
-        mailbox(database, "b")
+        mailbox(dataSource, "b")
                 .send(backlog.stream()
                         .map(text -> new Packet(receiver.address(), text))
                         .toList());
-        mailbox(database, "c").send(List.of(new Packet(receiver.address(), "quiet")));
+        mailbox(dataSource, "c").send(List.of(new Packet(receiver.address(), "quiet")));
 
         receiver.poll();
         assertThat(received).hasSize(257).endsWith("quiet");
@@ -37,11 +37,11 @@ class TableMailboxTests {
         assertThat(received).isEqualTo(backlog);
     }
 
-    private static TableMailbox mailbox(DataSource database, String digit) {
+    private static TableMailbox mailbox(DataSource dataSource, String addressDigit) {
         return new TableMailbox(
-                new AutoCommitRunner(database, Duration.ofSeconds(30)),
+                new AutoCommitRunner(dataSource, Duration.ofSeconds(30)),
                 new MailboxTable(MailboxTable.DEFAULT_NAME),
-                digit.repeat(32),
+                addressDigit.repeat(32),
                 "");
     }
 }

@@ -97,18 +97,18 @@ class TransactionManagersTests {
     private final JdbcFencingGuard guard;
     private final TransactionTemplate transaction;
 
-    TransactionManagersTests(ManagerType manager) {
+    TransactionManagersTests(ManagerType managerType) {
         RealDatabase.runScript(RealDatabase.H2.dataSource(), StateTable.SCRIPT, sql -> sql);
-        dataSource = manager.dataSource();
+        dataSource = managerType.dataSource();
         guard = new JdbcFencingGuard(dataSource);
-        transaction = new TransactionTemplate(manager.create(dataSource));
+        transaction = new TransactionTemplate(managerType.create(dataSource));
     }
 
     @AfterEach
     void close() {
         managers.close();
-        if (dataSource instanceof AtomikosDataSourceBean owned) {
-            owned.close();
+        if (dataSource instanceof AtomikosDataSourceBean atomikosPool) {
+            atomikosPool.close();
         }
     }
 
@@ -127,24 +127,24 @@ class TransactionManagersTests {
     @Test
     void oncePerApplicationListenerCommitsAtomically() {
         List<String> orders = DurableInstances.orders(6, 2);
-        try (DurableInstances shop =
+        try (DurableInstances instances =
                 new DurableInstances(RealDatabase.H2, dataSource, transaction.getTransactionManager())) {
-            shop.publishOrders(
-                    shop.start("a", DurableInstances.oncePerApplicationSubscriber("shipping", message -> {
-                        shop.ship(message.payload());
+            instances.publishOrders(
+                    instances.start("a", DurableInstances.oncePerApplicationSubscriber("shipping", message -> {
+                        instances.ship(message.payload());
                         if (message.attempt() == 1) {
                             throw new IllegalStateException("The carrier is not responding.");
                         }
                     })),
                     orders);
 
-            shop.awaitEmptyTables();
-            assertThat(shop.queryShipments()).containsExactlyInAnyOrderElementsOf(orders);
+            instances.awaitEmptyTables();
+            assertThat(instances.queryShipments()).containsExactlyInAnyOrderElementsOf(orders);
         }
     }
 
     @Test
-    void afterCommitCallbackFailsGuardAndAutoCommitsState() {
+    void afterCommitGuardCheckFailsButStateChangeCommits() {
         transaction.executeWithoutResult(status ->
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
@@ -192,7 +192,7 @@ class TransactionManagersTests {
             Operation<Boolean> charge = Operation.<Boolean>of("charge", context -> {
                         throw new IllegalStateException("declined");
                     })
-                    .withRollback(context -> transaction.executeWithoutResult(owned -> checkTokenAndPay()));
+                    .withRollback(context -> transaction.executeWithoutResult(rollbackStatus -> checkTokenAndPay()));
             assertThatIllegalStateException()
                     .isThrownBy(() -> transaction.executeWithoutResult(status -> {
                         try {

@@ -122,20 +122,20 @@ class TransactionalMessagesTests {
 
     @Test
     void commitDoesNotWaitForCapacityAndKeepsOrder() {
-        List<String> words =
+        List<String> payloads =
                 IntStream.range(0, 20).mapToObj(number -> "word " + number).toList();
 
         TransactionScenario.transaction(dataSource)
-                .executeWithoutResult(status -> words.subList(0, 15).forEach(this::publish));
+                .executeWithoutResult(status -> payloads.subList(0, 15).forEach(this::publish));
         TransactionScenario.transaction(dataSource)
-                .executeWithoutResult(status -> words.subList(15, 19)
-                        .forEach(word ->
-                                assertThat(messages.tryPublish(TOPIC, word)).isTrue()));
+                .executeWithoutResult(status -> payloads.subList(15, 19)
+                        .forEach(payload ->
+                                assertThat(messages.tryPublish(TOPIC, payload)).isTrue()));
         assertThat(handled).isEmpty();
 
         handlerLatch.countDown();
-        publish(words.get(19)).join();
-        assertThat(handled).containsExactlyElementsOf(words);
+        publish(payloads.get(19)).join();
+        assertThat(handled).containsExactlyElementsOf(payloads);
     }
 
     @Test
@@ -189,9 +189,9 @@ class TransactionalMessagesTests {
      * Publishes a message. The returned future waits for the message to be handled only if the handler is no longer
      * blocked.
      */
-    private CompletableFuture<MessageId> publish(String word) {
+    private CompletableFuture<MessageId> publish(String payload) {
         Guarantee guarantee = handlerLatch.getCount() == 0 ? Guarantee.HANDLED : Guarantee.ACCEPTED;
-        return messages.publish(TOPIC, word, PublishOptions.defaults().withGuarantee(guarantee))
+        return messages.publish(TOPIC, payload, PublishOptions.defaults().withGuarantee(guarantee))
                 .toCompletableFuture();
     }
 

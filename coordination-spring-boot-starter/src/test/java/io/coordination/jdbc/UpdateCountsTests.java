@@ -130,8 +130,8 @@ class UpdateCountsTests {
         cleanup.recordNewRows();
         cleanup.renewOwnRows();
 
-        LastUseRows uses = new LastUseRows(inbox.highWaterMarks().get(0), name, name);
-        uses.forEachWithReceiver(name, uses::delete);
+        LastUseRows lastUseRows = new LastUseRows(inbox.highWaterMarks().get(0), name, name);
+        lastUseRows.forEachWithReceiver(name, lastUseRows::delete);
 
         assertThat(inbox.senders()).isEmpty();
     }

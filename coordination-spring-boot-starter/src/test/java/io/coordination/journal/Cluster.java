@@ -171,7 +171,8 @@ final class Cluster {
                     count("coordination_operation_end where id not in (select id from coordination_operation)") == 0);
         } finally {
             // Keep one failure from affecting the following tests
-            Stream.of("", "_end", "_lock").forEach(table -> jdbc.update("delete from coordination_operation" + table));
+            Stream.of("", "_end", "_lock")
+                    .forEach(suffix -> jdbc.update("delete from coordination_operation" + suffix));
             script.clearHistory();
         }
     }

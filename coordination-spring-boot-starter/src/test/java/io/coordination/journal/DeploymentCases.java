@@ -39,8 +39,9 @@ abstract class DeploymentCases extends Scenario {
     }
 
     private void crashInOldVersion() {
-        DurableOperation<Order, Receipt> old = define(owner, name, Order.class).register();
-        pauseAt("owner charges", () -> call(owner, old));
+        DurableOperation<Order, Receipt> oldOperation =
+                define(owner, name, Order.class).register();
+        pauseAt("owner charges", () -> call(owner, oldOperation));
     }
 
     @OnEachDatabase
@@ -90,14 +91,15 @@ abstract class DeploymentCases extends Scenario {
     }
 
     @Test
-    void incompatibleStoredResultFailsCallWithoutRunning() throws InterruptedException {
+    void callFailsIfStoredResultHasIncompatibleType() throws InterruptedException {
         call(owner, define(owner, name, Order.class).register());
-        DurableOperation<Order, Long> changed =
+        DurableOperation<Order, Long> changedOperation =
                 survivor.durableOperations.define(name, Order.class, Long.class).register();
 
         assertFails(
                 Reason.UNREADABLE_RESULT,
-                () -> survivor.operations.execute(changed.of(order, context -> {
+                () -> survivor.operations.execute(changedOperation
+                        .of(order, context -> {
                             script.reach("survivor charges");
                             return 1L;
                         })

@@ -134,20 +134,20 @@ abstract class EarlyFaultCases extends Scenario {
     void specialCharactersReachRollbackUnchanged(Database database) {
         useDatabase(database);
         String special = "Ä 😀 '\" \\u0041 \\ %_ ? $1 ";
-        Order locked = new Order(special + "\n", List.of(special));
-        Order identified = new Order(special, List.of(special + "\0\t\n", ""));
-        blockAt("owner charges", () -> owner.shop.chargeUnderLock(locked));
-        pauseAt("owner charges", () -> owner.shop.charge(identified));
+        Order orderWithLock = new Order(special + "\n", List.of(special));
+        Order orderWithId = new Order(special, List.of(special + "\0\t\n", ""));
+        blockAt("owner charges", () -> owner.shop.chargeUnderLock(orderWithLock));
+        pauseAt("owner charges", () -> owner.shop.charge(orderWithId));
 
         awaitRecovery();
 
-        assertThat(rollbacks(identified))
+        assertThat(rollbacks(orderWithId))
                 .extracting(RollbackCall::order, rollback -> rollback.context().id())
-                .containsExactly(tuple(identified, "charge:" + special));
-        assertThat(rollbacks(locked))
+                .containsExactly(tuple(orderWithId, "charge:" + special));
+        assertThat(rollbacks(orderWithLock))
                 .extracting(
                         RollbackCall::order,
                         rollback -> rollback.context().lease().resource())
-                .containsExactly(tuple(locked, Resource.of("seat", special)));
+                .containsExactly(tuple(orderWithLock, Resource.of("seat", special)));
     }
 }

@@ -45,7 +45,7 @@ abstract class LockCases extends Scenario {
         DURABLE_OPERATION
     }
 
-    private void work(AcquisitionMethod method) throws InterruptedException {
+    private void workUnderLock(AcquisitionMethod method) throws InterruptedException {
         LockOptions options = LockOptions.defaults();
         Consumer<Lease> work = lease -> {
             script.reach("survivor works");
@@ -82,7 +82,7 @@ abstract class LockCases extends Scenario {
     void everyAcquisitionMethodRollsBackOpenOperationFirst(AcquisitionMethod method) throws InterruptedException {
         crashWhileHoldingLock(order);
 
-        work(method);
+        workUnderLock(method);
 
         assertRolledBackBeforeWork();
         assertThat(rollbacks(order).get(0).context().lease().resource()).isEqualTo(seat);
@@ -186,12 +186,12 @@ abstract class LockCases extends Scenario {
         crashWhileHoldingLock(order);
 
         for (AcquisitionMethod method : AcquisitionMethod.values()) {
-            assertFails(Reason.UNFINISHED, () -> work(method));
+            assertFails(Reason.UNFINISHED, () -> workUnderLock(method));
         }
         assertThat(script.count("survivor works")).isZero();
         assertThat(survivor.durableOperations.resolve(awaitStuck(stuck -> true).id()))
                 .isTrue();
-        work(AcquisitionMethod.ANNOTATION);
+        workUnderLock(AcquisitionMethod.ANNOTATION);
 
         assertRolledBackBeforeWork();
     }
@@ -210,7 +210,7 @@ abstract class LockCases extends Scenario {
     }
 
     @Test
-    void rollbackCanCallOperationWhileHolderHasTheOnlySlot() {
+    void rollbackCanCallOperationWhenNoSlotIsFree() {
         ShopInstance third = cluster.thirdInstance();
         script.runOnce("third refunds", () -> third.shop.ship(order));
         crashWhileHoldingLock(order);
@@ -229,8 +229,8 @@ abstract class LockCases extends Scenario {
                 () -> owner.locks.call(enclosing, LockOptions.defaults(), lease -> owner.shop.charge(order)));
         Gate statisticsQuery = script.holdAll("new before survey");
 
-        try (ShopInstance started = cluster.start("new", beans -> {})) {
-            started.locks.run(enclosing, lease -> script.reach("new works"));
+        try (ShopInstance newInstance = cluster.start("new", beans -> {})) {
+            newInstance.locks.run(enclosing, lease -> script.reach("new works"));
             statisticsQuery.open();
         }
 

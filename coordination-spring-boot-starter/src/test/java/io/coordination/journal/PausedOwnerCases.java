@@ -178,10 +178,10 @@ abstract class PausedOwnerCases extends Scenario {
         Gate verdictGate = script.hold("survivor before end");
         BlockedCall<Object> saga = pauseBetweenTwoSteps();
         cluster.pollUntil(verdictGate::isReached);
-        Gate step = script.hold("owner charges");
+        Gate stepGate = script.hold("owner charges");
         owner.resume();
         saga.gate().open();
-        step.awaitReached();
+        stepGate.awaitReached();
 
         verdictGate.open();
 

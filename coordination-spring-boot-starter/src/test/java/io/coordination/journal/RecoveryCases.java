@@ -96,7 +96,7 @@ abstract class RecoveryCases extends Scenario {
                 .limit(orphanCount)
                 .forEach(orphan -> runAsync(() -> owner.shop.pay(orphan)));
         Cluster.await(() -> script.count("owner charges") == orphanCount);
-        Gate refundGates = script.holdAll("survivor refunds");
+        Gate refundGate = script.holdAll("survivor refunds");
         owner.pause();
         cluster.pollUntil(() -> script.rollbacks.size() >= ShopInstance.RECOVERY_CONCURRENCY);
 
@@ -104,7 +104,7 @@ abstract class RecoveryCases extends Scenario {
         assertThat(survivor.operations.operations().stream()
                         .filter(running -> running.name().equals("recovery")))
                 .hasSize(ShopInstance.RECOVERY_CONCURRENCY);
-        refundGates.open();
+        refundGate.open();
 
         awaitRecovery();
         assertThat(script.rollbacks)
@@ -118,14 +118,14 @@ abstract class RecoveryCases extends Scenario {
         ShopInstance third = cluster.thirdInstance();
         survivor.stopScans();
         third.startScans();
-        Order credit = newOrder();
-        script.runOnce("third refunds", () -> third.shop.pay(credit));
+        Order nestedOrder = newOrder();
+        script.runOnce("third refunds", () -> third.shop.pay(nestedOrder));
 
         pauseAt("owner charges", () -> owner.shop.charge(order));
 
         assertThat(awaitRecovery()).hasSize(1);
-        assertThat(rollbacks(credit)).isEmpty();
-        assertThat(survivor.shop.pay(credit).node()).isEqualTo("third");
+        assertThat(rollbacks(nestedOrder)).isEmpty();
+        assertThat(survivor.shop.pay(nestedOrder).node()).isEqualTo("third");
     }
 
     @Test

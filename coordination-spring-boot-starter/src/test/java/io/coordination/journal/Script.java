@@ -51,13 +51,13 @@ final class Script {
     final List<RollbackCall> rollbacks = new CopyOnWriteArrayList<>();
 
     private final Queue<String> reached = new ConcurrentLinkedQueue<>();
-    private final Map<String, Runnable> once = new ConcurrentHashMap<>();
-    private final Map<String, Runnable> always = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> oneTimeActions = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> repeatingActions = new ConcurrentHashMap<>();
     private final List<Gate> gates = new CopyOnWriteArrayList<>();
 
     void reach(String point) {
-        Runnable first = once.remove(point);
-        Runnable action = first == null ? always.get(point) : first;
+        Runnable oneTimeAction = oneTimeActions.remove(point);
+        Runnable action = oneTimeAction == null ? repeatingActions.get(point) : oneTimeAction;
         reached.add(point);
         if (action != null) {
             action.run();
@@ -73,15 +73,15 @@ final class Script {
     }
 
     void runOnce(String point, Runnable action) {
-        once.put(point, action);
+        oneTimeActions.put(point, action);
     }
 
     void runAlways(String point, Runnable action) {
-        always.put(point, action);
+        repeatingActions.put(point, action);
     }
 
     void clear(String point) {
-        always.remove(point);
+        repeatingActions.remove(point);
     }
 
     /** Blocks the first thread that reaches the point. */
@@ -109,8 +109,8 @@ final class Script {
 
     /** Removes all actions and releases all blocked threads. */
     void releaseAll() {
-        once.clear();
-        always.clear();
+        oneTimeActions.clear();
+        repeatingActions.clear();
         gates.forEach(Gate::open);
         gates.clear();
     }

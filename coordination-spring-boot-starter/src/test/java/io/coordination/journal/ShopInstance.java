@@ -47,7 +47,7 @@ final class ShopInstance implements AutoCloseable {
 
     private final Cluster cluster;
     private final ConfigurableApplicationContext context;
-    private final AtomicLong microsAhead = new AtomicLong();
+    private final AtomicLong clockOffsetMicros = new AtomicLong();
     private volatile String ownerId = "";
     private volatile boolean isScanning = true;
     private boolean wasKilled;
@@ -87,7 +87,8 @@ final class ShopInstance implements AutoCloseable {
         TimeSource systemTime = new SystemTimeSource();
         // Only the wall clock jumps, as on a machine that was suspended
         applicationContext.registerBean(
-                TimeSource.class, () -> () -> new Moment(systemTime.nanos(), systemTime.micros() + microsAhead.get()));
+                TimeSource.class,
+                () -> () -> new Moment(systemTime.nanos(), systemTime.micros() + clockOffsetMicros.get()));
         applicationContext.registerBean(Script.class, () -> cluster.script);
         applicationContext.getBeanFactory().addBeanPostProcessor(new BeanPostProcessor() {
             @Override
@@ -161,7 +162,7 @@ final class ShopInstance implements AutoCloseable {
      */
     void pauseUnnoticed() {
         wire.silence(true, true);
-        endLeasesInDatabase();
+        expireLeasesInDatabase();
         // This renewal reaches the database when the instance resumes
         durableOperations.startRecovery();
     }
@@ -181,11 +182,11 @@ final class ShopInstance implements AutoCloseable {
     }
 
     private void advanceOneMinute() {
-        microsAhead.addAndGet(MINUTE_IN_MICROS);
-        endLeasesInDatabase();
+        clockOffsetMicros.addAndGet(MINUTE_IN_MICROS);
+        expireLeasesInDatabase();
     }
 
-    private void endLeasesInDatabase() {
+    private void expireLeasesInDatabase() {
         cluster.jdbc.update(
                 "update coordination_operation_owner set expires_at = expires_at - ? where id = ?",
                 MINUTE_IN_MICROS,

@@ -34,10 +34,10 @@ abstract class StuckCases extends Scenario {
     @OnEachDatabase
     void backoffDoublesUpToItsMaximum(Database database) {
         useDatabase(database);
-        StuckOperation first = createStuckOperation();
-        assertThat(first.operationId()).isEqualTo("charge:" + order.id());
-        assertThat(first.nodeId()).isEqualTo("owner");
-        assertThat(first.problem()).contains("Failed on purpose");
+        StuckOperation initial = createStuckOperation();
+        assertThat(initial.operationId()).isEqualTo("charge:" + order.id());
+        assertThat(initial.nodeId()).isEqualTo("owner");
+        assertThat(initial.problem()).contains("Failed on purpose");
 
         for (int hours = 1; hours <= 3; hours++) {
             int tries = hours;
@@ -83,10 +83,10 @@ abstract class StuckCases extends Scenario {
     @Test
     void runningOperationCannotBeRetriedOrResolved() {
         BlockedCall<Receipt> call = blockAt("owner charges", () -> owner.shop.charge(order));
-        String running =
+        String runningId =
                 Intent.attemptIdOf(cluster.jdbc.queryForObject("select id from coordination_operation", String.class));
 
-        for (String id : List.of(running, "", "'")) {
+        for (String id : List.of(runningId, "", "'")) {
             assertThat(survivor.durableOperations.retry(id)).isFalse();
             assertThat(survivor.durableOperations.resolve(id)).isFalse();
         }

@@ -117,7 +117,7 @@ abstract class VerdictCases extends Scenario {
     }
 
     @OnEachDatabase
-    void successCountsInTransactionWithOlderSnapshot(Database database) {
+    void successIsRecordedInTransactionWithOlderSnapshot(Database database) {
         useDatabase(database);
         Receipt receipt = chargeAfterSnapshot();
 
@@ -126,7 +126,7 @@ abstract class VerdictCases extends Scenario {
     }
 
     @OnEachDatabase
-    void takeoverCountsInTransactionWithOlderSnapshot(Database database) {
+    void takeoverIsDetectedInTransactionWithOlderSnapshot(Database database) {
         useDatabase(database);
         BlockedCall<Receipt> call = blockAt("owner charges", this::chargeAfterSnapshot);
         owner.pauseUnnoticed();
@@ -159,7 +159,7 @@ abstract class VerdictCases extends Scenario {
     @ParameterizedTest
     @EnumSource
     void verdictIsWrittenAfterForeignTransactionCommits(ForeignTransaction kind) {
-        Receipt receipt = transaction(kind).execute(status -> owner.shop.pay(order));
+        Receipt receipt = newForeignTransaction(kind).execute(status -> owner.shop.pay(order));
 
         assertThat(awaitFinalRollbacks()).isEmpty();
         assertThat(survivor.shop.pay(order)).isEqualTo(receipt);
@@ -168,12 +168,12 @@ abstract class VerdictCases extends Scenario {
     @ParameterizedTest
     @EnumSource
     void crashBetweenForeignCommitAndVerdictIsRolledBack(ForeignTransaction kind) {
-        pauseAt("owner before end", () -> transaction(kind).execute(status -> owner.shop.pay(order)));
+        pauseAt("owner before end", () -> newForeignTransaction(kind).execute(status -> owner.shop.pay(order)));
 
         assertThat(awaitRecovery()).hasSize(1);
     }
 
-    private TransactionTemplate transaction(ForeignTransaction kind) {
+    private TransactionTemplate newForeignTransaction(ForeignTransaction kind) {
         if (kind == ForeignTransaction.OTHER_DATA_SOURCE) {
             return new TransactionTemplate(new JdbcTransactionManager(cluster.jdbc.getDataSource()));
         }

@@ -49,16 +49,16 @@ final class ManualClockRedis {
         return proxy(RedisConnectionFactory.class, (method, arguments) -> {
             Object result = method.invoke(connections, arguments);
             return result instanceof RedisConnection connection
-                    ? proxy(RedisConnection.class, (call, values) -> {
-                        if (call.getName().equals("evalSha")) {
+                    ? proxy(RedisConnection.class, (connectionMethod, connectionArguments) -> {
+                        if (connectionMethod.getName().equals("evalSha")) {
                             throw new InvalidDataAccessApiUsageException("NOSCRIPT: send the text");
                         }
-                        if (call.getName().equals("eval")) {
-                            String script = new String((byte[]) values[0], StandardCharsets.UTF_8);
-                            values[0] = script.replace("redis.call('TIME')", timeExpression)
+                        if (connectionMethod.getName().equals("eval")) {
+                            String script = new String((byte[]) connectionArguments[0], StandardCharsets.UTF_8);
+                            connectionArguments[0] = script.replace("redis.call('TIME')", timeExpression)
                                     .getBytes(StandardCharsets.UTF_8);
                         }
-                        return call.invoke(connection, values);
+                        return connectionMethod.invoke(connection, connectionArguments);
                     })
                     : result;
         });
@@ -68,11 +68,11 @@ final class ManualClockRedis {
         Object run(Method method, Object[] arguments) throws ReflectiveOperationException;
     }
 
-    private static <T> T proxy(Class<T> type, MethodHandler call) {
+    private static <T> T proxy(Class<T> type, MethodHandler handler) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     try {
-                        return call.run(method, arguments);
+                        return handler.run(method, arguments);
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
                     }

@@ -26,7 +26,7 @@ public final class RealRedis {
         if (connections == null) {
             try {
                 int port = FreePort.find();
-                RedisServer server = server(port).build();
+                RedisServer server = serverBuilder(port).build();
                 server.start();
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server)));
                 connections = new LettuceConnectionFactory("localhost", port);
@@ -52,14 +52,14 @@ public final class RealRedis {
     }
 
     /** Returns a builder for an additional server, which the caller must start and stop. */
-    static RedisServerBuilder server(int port) throws IOException {
-        RedisServerBuilder server = RedisServer.newRedisServer().port(port);
+    static RedisServerBuilder serverBuilder(int port) throws IOException {
+        RedisServerBuilder builder = RedisServer.newRedisServer().port(port);
         if (!ServerProgram.isEnabled()) {
-            return server;
+            return builder;
         }
         // By default, the server would save its keys next to the executable, and the next server would load them
         Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "valkey");
-        return server.executableProvider(() -> ServerProgram.VALKEY.find().toFile())
+        return builder.executableProvider(() -> ServerProgram.VALKEY.find().toFile())
                 .setting("dir \"" + folder + "\"")
                 .setting("save \"\"");
     }

@@ -26,7 +26,7 @@ public final class RedisCluster implements AutoCloseable {
      * @param folder the directory for its configuration
      */
     public RedisCluster(Path folder) throws IOException {
-        server = RealRedis.server(port)
+        server = RealRedis.serverBuilder(port)
                 .setting("cluster-enabled yes")
                 .setting("cluster-announce-ip 127.0.0.1")
                 .setting("cluster-config-file " + folder.resolve("nodes.conf"))

@@ -43,7 +43,7 @@ class RedisDeploymentTests {
 
     /** Redis responds to commands in a transaction only when the transaction is committed. */
     @Test
-    void stateChangesInsideApplicationsRedisTransaction() {
+    void stateCanBeChangedInsideRedisTransaction() {
         DataSource dataSource = new DriverManagerDataSource("jdbc:h2:mem:redis-transactions");
         StringRedisTemplate transactionalTemplate = new StringRedisTemplate(RealRedis.connections());
         transactionalTemplate.setEnableTransactionSupport(true);
@@ -57,7 +57,7 @@ class RedisDeploymentTests {
     }
 
     @Test
-    void stateChangesInsideApplicationsRedisSession() {
+    void stateCanBeChangedInsideRedisSession() {
         new StringRedisTemplate(RealRedis.connections()).execute(new SessionCallback<List<Object>>() {
             @Override
             public <K, V> List<Object> execute(RedisOperations<K, V> session) throws DataAccessException {
@@ -99,7 +99,7 @@ class RedisDeploymentTests {
     }
 
     @Test
-    void clusterEvictionIsReportedWithEitherClient() {
+    void clusterEvictionPolicyIsReportedWithEitherClient() {
         LettuceConnectionFactory lettuce = RealRedis.cluster().connections();
         JedisConnectionFactory jedis = new JedisConnectionFactory(
                 lettuce.getClusterConfiguration(),

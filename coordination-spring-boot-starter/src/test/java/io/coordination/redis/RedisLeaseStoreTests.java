@@ -51,7 +51,7 @@ class RedisLeaseStoreTests {
     @BeforeEach
     void start() throws IOException {
         port = FreePort.find();
-        server = RealRedis.server(port).build();
+        server = RealRedis.serverBuilder(port).build();
         server.start();
         connections = new LettuceConnectionFactory("localhost", port);
         connections.afterPropertiesSet();
@@ -93,7 +93,7 @@ class RedisLeaseStoreTests {
     void unresponsiveReplicaIsDetectedWhenScriptIsFirstLoaded() throws IOException {
         try (Wire wire = new Wire(0, port);
                 Jedis admin = new Jedis("localhost", port, 60_000)) {
-            RedisServer replica = RealRedis.server(FreePort.find())
+            RedisServer replica = RealRedis.serverBuilder(FreePort.find())
                     .slaveOf("localhost", wire.port())
                     .build();
             replica.start();
@@ -112,8 +112,9 @@ class RedisLeaseStoreTests {
 
     @Test
     void leaseAcknowledgedByEnoughReplicasIsGranted() throws IOException {
-        RedisServer replica =
-                RealRedis.server(FreePort.find()).slaveOf("localhost", port).build();
+        RedisServer replica = RealRedis.serverBuilder(FreePort.find())
+                .slaveOf("localhost", port)
+                .build();
         replica.start();
         try {
             RedisLeaseStore store = new RedisLeaseStore(connections, "test", 1);
@@ -126,7 +127,7 @@ class RedisLeaseStoreTests {
     }
 
     @Test
-    void locksRecoverAfterRestartLosesHeldLeases() throws Exception {
+    void locksRecoverAfterRedisRestart() throws Exception {
         SystemTimeSource time = new SystemTimeSource();
         LockOptions longWait = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(60));
         try (ThreadedLeaseStore store = new ThreadedLeaseStore(

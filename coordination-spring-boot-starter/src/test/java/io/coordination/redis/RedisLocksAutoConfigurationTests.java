@@ -92,13 +92,13 @@ class RedisLocksAutoConfigurationTests {
     @ParameterizedTest
     @MethodSource("clients")
     void wakeUpsResumeAfterContextRestart(Supplier<RedisConnectionFactory> client) {
-        contextRunner.withBean(RedisConnectionFactory.class, client).run(started -> {
+        contextRunner.withBean(RedisConnectionFactory.class, client).run(context -> {
             List<Resource> received = new CopyOnWriteArrayList<>();
-            started.getBean(RedisWakeUps.class).subscribe(received::add);
+            context.getBean(RedisWakeUps.class).subscribe(received::add);
 
-            started.getSourceApplicationContext(ConfigurableApplicationContext.class)
+            context.getSourceApplicationContext(ConfigurableApplicationContext.class)
                     .stop();
-            started.getSourceApplicationContext(ConfigurableApplicationContext.class)
+            context.getSourceApplicationContext(ConfigurableApplicationContext.class)
                     .start();
 
             StringRedisTemplate redis = new StringRedisTemplate(RealRedis.connections());
@@ -135,7 +135,7 @@ class RedisLocksAutoConfigurationTests {
 
     @Test
     void missingConnectionFactoryIsReported() {
-        contextRunner.run(failed -> assertThat(failed)
+        contextRunner.run(context -> assertThat(context)
                 .getFailure()
                 .rootCause()
                 .isInstanceOfSatisfying(

@@ -25,7 +25,7 @@ class AcknowledgementsTests {
 
     @Test
     void ackOfControlFrameCoversEarlierDataOnlyOnce() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send(SUBSCRIBE_ALL).next();
             client.send("SUBSCRIBE\nid:1\ndestination:/coordination/other\nack:client\nreceipt:t\n\n\0")
                     .next();
@@ -49,7 +49,7 @@ class AcknowledgementsTests {
 
     @Test
     void bundleAckCoversItsData() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             String emptyBundleAckId = client.send(
                             "SUBSCRIBE\nid:1\ndestination:" + Bundle.DESTINATION + "\nack:client\n\n\0")
                     .next()
@@ -67,13 +67,13 @@ class AcknowledgementsTests {
         }
     }
 
-    private static String sendAndGetAckId(RawClient client, TestEndpoint endpoint, Frame frame) {
+    private static String sendAndGetAckId(RawWebSocketClient client, TestEndpoint endpoint, Frame frame) {
         endpoint.send(frame);
         return client.next().headers().get("ack");
     }
 
     /** Acknowledges the given ids, and returns the frames that the link receives. */
-    private static List<Frame> acknowledge(RawClient client, TestEndpoint endpoint, String... ids) {
+    private static List<Frame> acknowledge(RawWebSocketClient client, TestEndpoint endpoint, String... ids) {
         endpoint.received.clear();
         for (String id : ids) {
             assertThat(client.send("ACK\nid:" + id + "\nreceipt:r\n\n\0").next().command())

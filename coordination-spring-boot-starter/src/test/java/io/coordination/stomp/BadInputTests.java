@@ -119,7 +119,7 @@ class BadInputTests {
     }
 
     private void assertRefusedBeforeAcceptance(String frames, Cause cause) {
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             client.send(frames);
             String response = client.next().content();
             while (!response.contains("ERROR\n")) {
@@ -152,7 +152,7 @@ class BadInputTests {
                 "SEND\ndestination:/coordination/x\ncontent-length:" + (Limits.MAX_BODY_BYTES + 1) + "\n\n",
                 "SEND\ndestination:/coordination/x\n\n" + "y".repeat(Limits.MAX_BODY_BYTES + 1),
                 "SEND\nx:" + "y".repeat(Limits.MAX_HEAD_BYTES))) {
-            try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+            try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
                 client.send(frame);
                 assertThat(client.next().command()).isEqualTo("ERROR");
                 assertThat(hub.nextEndpoint().nextViolation().cause()).isEqualTo(Cause.TOO_LARGE);
@@ -162,7 +162,7 @@ class BadInputTests {
 
     @Test
     void truncatedFrameClosesPipeWithoutViolation() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/coordination/x\ncontent-length:100\n\nhalf");
         }
         TestEndpoint endpoint = hub.nextEndpoint();
@@ -194,9 +194,9 @@ class BadInputTests {
 
     @Test
     void hubLimitsPipesAndReusesSlotOfClosedPipe() throws Exception {
-        List<RawClient> clients = new ArrayList<>();
+        List<RawWebSocketClient> clients = new ArrayList<>();
         for (int i = 0; i < Limits.MAX_LINKS; i++) {
-            clients.add(RawClient.connectAndHandshake(hub.webSocketUri()));
+            clients.add(RawWebSocketClient.connectAndHandshake(hub.webSocketUri()));
         }
         assertHubIsFull();
 
@@ -207,13 +207,13 @@ class BadInputTests {
 
         Awaitility.await()
                 .ignoreExceptions()
-                .until(() -> clients.add(RawClient.connectAndHandshake(hub.webSocketUri())));
+                .until(() -> clients.add(RawWebSocketClient.connectAndHandshake(hub.webSocketUri())));
         assertHubIsFull();
-        clients.forEach(RawClient::close);
+        clients.forEach(RawWebSocketClient::close);
     }
 
     private void assertHubIsFull() {
-        assertThatThrownBy(() -> new RawClient(hub.webSocketUri()))
+        assertThatThrownBy(() -> new RawWebSocketClient(hub.webSocketUri()))
                 .cause()
                 .isInstanceOfSatisfying(
                         WebSocketHandshakeException.class,

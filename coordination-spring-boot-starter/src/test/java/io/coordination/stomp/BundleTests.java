@@ -51,7 +51,7 @@ class BundleTests {
     @Test
     void negotiationAndFramingMatchReleasedFormat() {
         String subscribe = "SUBSCRIBE\nid:1\ndestination:/coordination/links/bundle\nack:client\n\n\0";
-        String agreement =
+        String emptyBundle =
                 "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:1\nack:1/0\ncontent-length:0\n\n\0";
         String body = new String(HexFormat.of().parseHex(GOLDEN_HEX), StandardCharsets.ISO_8859_1);
         String fromDialer = "SEND\ndestination:/coordination/links/bundle\ncontent-length:33\n\n" + body + "\0";
@@ -66,7 +66,7 @@ class BundleTests {
 
         dialerListener.read(encode(hub, new Accepted()));
         hubListener.read(subscribe.getBytes(StandardCharsets.ISO_8859_1));
-        dialerListener.read((agreement + fromHub).getBytes(StandardCharsets.ISO_8859_1));
+        dialerListener.read((emptyBundle + fromHub).getBytes(StandardCharsets.ISO_8859_1));
         hubListener.read(fromDialer.getBytes(StandardCharsets.ISO_8859_1));
 
         assertThat(List.of(
@@ -78,7 +78,7 @@ class BundleTests {
                                 .toString(),
                         new String(encode(dialer, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1),
                         new String(encode(hub, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1)))
-                .containsExactly(subscribe, agreement, fromDialer, fromHub);
+                .containsExactly(subscribe, emptyBundle, fromDialer, fromHub);
         assertThat(dialerListener.frames).endsWith(FRAMES.toArray(Frame[]::new));
         assertThat(hubListener.frames).endsWith(FRAMES.toArray(Frame[]::new));
 

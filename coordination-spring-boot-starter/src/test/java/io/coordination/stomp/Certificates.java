@@ -26,7 +26,7 @@ public final class Certificates {
     }
 
     /** Generates a key and its certificate for localhost. */
-    public KeyStore key(String name) throws IOException, GeneralSecurityException, InterruptedException {
+    public KeyStore generateKey(String name) throws IOException, GeneralSecurityException, InterruptedException {
         Path file = folder.resolve(name + ".p12");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-alias", name));
@@ -50,9 +50,9 @@ public final class Certificates {
     public static KeyStore createTrustStore(KeyStore... keyStores) throws IOException, GeneralSecurityException {
         KeyStore trustStore = KeyStore.getInstance("PKCS12");
         trustStore.load(null, null);
-        for (KeyStore other : keyStores) {
-            String alias = other.aliases().nextElement();
-            trustStore.setCertificateEntry(alias, other.getCertificate(alias));
+        for (KeyStore keyStore : keyStores) {
+            String alias = keyStore.aliases().nextElement();
+            trustStore.setCertificateEntry(alias, keyStore.getCertificate(alias));
         }
         return trustStore;
     }

@@ -61,12 +61,12 @@ class ConnectionTests {
         loop.close();
     }
 
-    private void write(int number, int size, Runnable done) {
+    private void write(int number, int size, Runnable onWritten) {
         ByteBuffer header =
                 ByteBuffer.allocate(2 * Integer.BYTES).putInt(number).putInt(size);
         connection.write(List.of(header.flip(), ByteBuffer.allocate(size)), failure -> {
             assertThat(failure).isNull();
-            done.run();
+            onWritten.run();
         });
     }
 
@@ -89,18 +89,18 @@ class ConnectionTests {
 
     @Test
     void pendingWritesKeepTheirOrder() throws Exception {
-        Queue<Integer> done = new ConcurrentLinkedQueue<>();
+        Queue<Integer> completedWrites = new ConcurrentLinkedQueue<>();
         for (int i = 0; i < 20; i++) {
             int number = i;
-            write(number, LARGE_MESSAGE_BYTES, () -> done.add(number));
+            write(number, LARGE_MESSAGE_BYTES, () -> completedWrites.add(number));
         }
-        assertThat(done).hasSizeLessThan(20);
+        assertThat(completedWrites).hasSizeLessThan(20);
 
         List<Integer> numbers = read(20);
 
         assertThat(numbers).isSorted().hasSize(20);
-        org.awaitility.Awaitility.await().until(() -> done.size() == 20);
-        assertThat(done).containsExactlyElementsOf(numbers);
+        org.awaitility.Awaitility.await().until(() -> completedWrites.size() == 20);
+        assertThat(completedWrites).containsExactlyElementsOf(numbers);
     }
 
     @Test

@@ -193,7 +193,7 @@ class ConversationTests {
     void frameCountAndSizeAreLimitedBeforeAcceptance() {
         sendFromDialer(new Frame.Hello(Greeting.of(Map.of())));
         String send = "SEND\ndestination:/coordination/d\n\nx\0";
-        for (int i = 2; i <= Limits.FRAMES_BEFORE_ACCEPTANCE; i++) {
+        for (int i = 2; i <= Limits.MAX_FRAMES_BEFORE_ACCEPTANCE; i++) {
             hubListener.read(bytes(send));
         }
         assertThat(hubListener.errors).isEmpty();

@@ -349,10 +349,10 @@ class DialerTests {
     void unresponsiveServerTimesOut() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             TestEndpoint endpoint = dial(URI.create("ws://localhost:" + server.getLocalPort()));
-            try (Socket silent = server.accept()) {
+            try (Socket unresponsiveSocket = server.accept()) {
                 assertThat(endpoint.closeReason()).contains("did not respond within 5 s");
-                silent.setSoTimeout(20_000);
-                assertThat(silent.getInputStream().readAllBytes())
+                unresponsiveSocket.setSoTimeout(20_000);
+                assertThat(unresponsiveSocket.getInputStream().readAllBytes())
                         .as("all data received before the dialer closed the socket")
                         .asString(StandardCharsets.US_ASCII)
                         .startsWith("GET /coordination ");

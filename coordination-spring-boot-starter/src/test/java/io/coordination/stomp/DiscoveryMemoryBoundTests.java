@@ -60,10 +60,10 @@ class DiscoveryMemoryBoundTests {
                 TlsMemoryBoundTests.CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 1_900);
 
         try (SmallHeapHub instance = new SmallHeapHub(32, DiscoveredHub.class)) {
-            assertThat(BareClient.exchange(instance.port, buildDirectHandshake(largestAllowed)))
+            assertThat(RawSocketClient.exchange(instance.port, buildDirectHandshake(largestAllowed)))
                     .contains("/coordination/tls")
                     .doesNotContain("ERROR");
-            assertThat(BareClient.exchange(instance.port, buildDirectHandshake(tooLarge)))
+            assertThat(RawSocketClient.exchange(instance.port, buildDirectHandshake(tooLarge)))
                     .contains("more than 3500 bytes");
             long idleBytes = instance.measureRetainedBytes();
             long limit = idleBytes
@@ -80,7 +80,7 @@ class DiscoveryMemoryBoundTests {
         GREETING.forEach((name, value) -> frames.append("coordination-" + name + ":" + value + "\n"));
         frames.append("\n\0SUBSCRIBE\nid:0\nack:client\ndestination:/coordination/*\n\n\0");
         frames.append("SEND\ndestination:/coordination/tls\ncontent-length:" + hello.length() + "\n\n" + hello + "\0");
-        return BareClient.UPGRADE + BareClient.message(frames.toString());
+        return RawSocketClient.UPGRADE + RawSocketClient.message(frames.toString());
     }
 
     /**
@@ -88,18 +88,18 @@ class DiscoveryMemoryBoundTests {
      * handshake, followed by a message that never ends. Together they send more data than the heap can hold.
      */
     private static long sendPacketsAndMeasureHeap(SmallHeapHub instance, String hello) throws IOException {
-        byte[] first = FrameCodec.write(List.of(
+        byte[] firstPacket = FrameCodec.write(List.of(
                 new Frame.Hello(Greeting.of(GREETING)),
                 new Frame.Message(0, new Destination("tls"), Body.of(hello.getBytes(ISO_8859_1)))));
         SplittableRandom random = new SplittableRandom(1);
         long maxRetainedBytes = 0;
         for (int round = 0; round < 4; round++) {
             for (int pipe = 0; pipe < 50; pipe++) {
-                String head = "%1$032x %1$032x1 ".formatted(50 * round + pipe);
-                instance.send(head + "0 last " + Base64.getEncoder().encodeToString(first));
+                String prefix = "%1$032x %1$032x1 ".formatted(50 * round + pipe);
+                instance.send(prefix + "0 last " + Base64.getEncoder().encodeToString(firstPacket));
                 for (int number = 1, end = random.nextInt(10, 100); number < end; number++) {
                     instance.send(
-                            head + number + " more " + Base64.getEncoder().encodeToString(new byte[PACKET_BYTES]));
+                            prefix + number + " more " + Base64.getEncoder().encodeToString(new byte[PACKET_BYTES]));
                 }
             }
             maxRetainedBytes = Math.max(maxRetainedBytes, instance.measureRetainedBytes());

@@ -70,8 +70,10 @@ class FuzzTests {
 
         void checkRetainedMemory() {
             // The size of the buffer for the largest frame is a power of two
-            int frame = conversation.isAccepted() ? 3 * Limits.MAX_BODY_BYTES : 2 * Limits.BYTES_BEFORE_ACCEPTANCE;
-            assertThat(ReachableObjects.from(reader, this).bytes()).isLessThan(frame + SMALL_OBJECTS_BYTES);
+            int maxFrameBytes = conversation.isAccepted()
+                    ? 3 * Limits.MAX_BODY_BYTES
+                    : 2 * Limits.MAX_FRAME_BYTES_BEFORE_ACCEPTANCE;
+            assertThat(ReachableObjects.from(reader, this).bytes()).isLessThan(maxFrameBytes + SMALL_OBJECTS_BYTES);
         }
 
         @Override
@@ -85,7 +87,7 @@ class FuzzTests {
             conversation
                     .toStomp(new Frame.Refused(reason))
                     .forEach(frame -> assertThat(StompCodec.write(frame).array())
-                            .hasSizeLessThan(Limits.BYTES_BEFORE_ACCEPTANCE));
+                            .hasSizeLessThan(Limits.MAX_FRAME_BYTES_BEFORE_ACCEPTANCE));
             events.add(cause + " " + reason);
         }
 
@@ -117,31 +119,31 @@ class FuzzTests {
         }
     }
 
-    private RecordingReader hub() {
+    private RecordingReader newHubReader() {
         return new RecordingReader(new HubConversation());
     }
 
     private RecordingReader newAcceptedHubReader() {
-        RecordingReader hub = hub();
+        RecordingReader hub = newHubReader();
         byte[] handshake = (CONNECT + PROOF_AND_SUBSCRIBE).getBytes(StandardCharsets.UTF_8);
         hub.read(handshake, 0, handshake.length);
         hub.conversation.toStomp(new Frame.Accepted());
         return hub;
     }
 
-    private RecordingReader dialer() {
+    private RecordingReader newDialerReader() {
         return new RecordingReader(new DialerConversation("x"));
     }
 
     private RecordingReader newAcceptedDialerReader() {
-        RecordingReader dialer = dialer();
+        RecordingReader dialer = newDialerReader();
         byte[] receipt = "RECEIPT\nreceipt-id:proof\n\n\0".getBytes(StandardCharsets.UTF_8);
         dialer.read(receipt, 0, receipt.length);
         return dialer;
     }
 
-    private final List<Supplier<RecordingReader>> readerFactories =
-            List.of(this::hub, this::newAcceptedHubReader, this::dialer, this::newAcceptedDialerReader);
+    private final List<Supplier<RecordingReader>> readerFactories = List.of(
+            this::newHubReader, this::newAcceptedHubReader, this::newDialerReader, this::newAcceptedDialerReader);
 
     @Test
     void malformedFramesParseTheSameInAnyFragmentation() {
@@ -153,7 +155,7 @@ class FuzzTests {
     void mutatedInputParsesTheSameInAnyFragmentation() {
         Random random = new Random(SEED);
         for (int i = 0; i < INPUT_COUNT; i++) {
-            byte[] input = input(random);
+            byte[] input = randomInput(random);
             Supplier<RecordingReader> readerFactory = readerFactories.get(random.nextInt(readerFactories.size()));
             try {
                 check(input, readerFactory, random);
@@ -178,17 +180,17 @@ class FuzzTests {
             Hub hub =
                     new Hub(address, () -> null, TestEndpoint::silent, ignored, new PendingConnections(ignored), loop);
             for (int round = 0; round < INPUT_COUNT / 2_000; round++) {
-                List<BareClient> clients = new ArrayList<>();
+                List<RawSocketClient> clients = new ArrayList<>();
                 for (int i = 1; i < Limits.MAX_PENDING_CONNECTIONS; i++) {
-                    clients.add(new BareClient(hub.port, randomConnectionInput(random)));
+                    clients.add(new RawSocketClient(hub.port, randomConnectionInput(random)));
                 }
                 // The hub accepts connections in order, so it has read all earlier connections when it responds to this
                 // request
-                BareClient.exchange(hub.port, "GET / HTTP/1.1\r\n\r\n");
+                RawSocketClient.exchange(hub.port, "GET / HTTP/1.1\r\n\r\n");
                 assertThat(callOnLoop(loop, () -> measureConnections(hub, loop)))
                         .as("round %d of seed %d", round, SEED)
                         .allMatch(bytes -> bytes < MemoryBoundTests.MAX_BYTES_PER_CONNECTION);
-                for (BareClient client : clients) {
+                for (RawSocketClient client : clients) {
                     client.close();
                 }
                 Supplier<List<Connection>> retained =
@@ -225,9 +227,10 @@ class FuzzTests {
         String headers = IntStream.range(0, random.nextInt(1_200))
                 .mapToObj(i -> Integer.toString(i, 36) + ":1\r\n")
                 .collect(Collectors.joining());
-        String request = BareClient.UPGRADE.replace("Host", headers + "Host");
+        String request = RawSocketClient.UPGRADE.replace("Host", headers + "Host");
         String connect = random.nextBoolean() ? "CONNECT\naccept-version:1.2\nheart-beat:0,60000\n\n\0" : "";
-        String message = BareClient.message(connect + new String(input(random), StandardCharsets.ISO_8859_1));
+        String message =
+                RawSocketClient.message(connect + new String(randomInput(random), StandardCharsets.ISO_8859_1));
         return maybeMutate(request, random) + maybeMutate(message, random);
     }
 
@@ -242,10 +245,10 @@ class FuzzTests {
         wholeInputReader.read(input, 0, input.length);
         RecordingReader chunkedReader = readerFactory.get();
         int maxPieceSize = 1 + random.nextInt(40);
-        for (int at = 0; at < input.length; ) {
-            int end = Math.min(input.length, at + 1 + random.nextInt(maxPieceSize));
-            chunkedReader.read(input, at, end);
-            at = end;
+        for (int offset = 0; offset < input.length; ) {
+            int end = Math.min(input.length, offset + 1 + random.nextInt(maxPieceSize));
+            chunkedReader.read(input, offset, end);
+            offset = end;
         }
         chunkedReader.checkRetainedMemory();
         assertThat(chunkedReader.events).isEqualTo(wholeInputReader.events);
@@ -286,7 +289,7 @@ class FuzzTests {
         }
     }
 
-    private byte[] input(Random random) {
+    private byte[] randomInput(Random random) {
         ByteArrayOutputStream parts = new ByteArrayOutputStream();
         int count = 1 + random.nextInt(4);
         for (int i = 0; i < count; i++) {
@@ -304,35 +307,35 @@ class FuzzTests {
         if (part.length == 0) {
             return new byte[] {(byte) random.nextInt(256)};
         }
-        int at = random.nextInt(part.length);
+        int offset = random.nextInt(part.length);
         switch (random.nextInt(7)) {
             case 0 -> {
                 byte[] changed = part.clone();
-                changed[at] = (byte) random.nextInt(256);
+                changed[offset] = (byte) random.nextInt(256);
                 return changed;
             }
             case 1 -> {
                 byte[] changed = part.clone();
-                changed[at] = (byte) "\n\r\0:\\/1-".charAt(random.nextInt(8));
+                changed[offset] = (byte) "\n\r\0:\\/1-".charAt(random.nextInt(8));
                 return changed;
             }
             case 2 -> {
-                return splice(part, at, new byte[0], Math.min(part.length, at + 1 + random.nextInt(6)));
+                return splice(part, offset, new byte[0], Math.min(part.length, offset + 1 + random.nextInt(6)));
             }
             case 3 -> {
-                return Arrays.copyOf(part, at);
+                return Arrays.copyOf(part, offset);
             }
             case 4 -> {
                 byte[] other = corpus.get(random.nextInt(corpus.size()));
                 int from = random.nextInt(other.length);
                 byte[] piece = Arrays.copyOfRange(other, from, Math.min(other.length, from + random.nextInt(60)));
-                return splice(part, at, piece, at);
+                return splice(part, offset, piece, offset);
             }
             case 5 -> {
                 byte[] header = ("h" + random.nextInt(9) + ":" + "v".repeat(random.nextInt(400)) + "\n")
                         .getBytes(StandardCharsets.UTF_8);
-                int line = indexOf(part, (byte) '\n') + 1;
-                return splice(part, line, header, line);
+                int lineStart = indexOf(part, (byte) '\n') + 1;
+                return splice(part, lineStart, header, lineStart);
             }
             default -> {
                 byte[] body = new byte[random.nextInt(random.nextInt(50) == 0 ? 70_000 : 200)];
@@ -347,11 +350,11 @@ class FuzzTests {
         }
     }
 
-    private static byte[] splice(byte[] part, int head, byte[] piece, int tail) {
+    private static byte[] splice(byte[] part, int headEnd, byte[] piece, int tailStart) {
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
-        joined.write(part, 0, head);
+        joined.write(part, 0, headEnd);
         joined.writeBytes(piece);
-        joined.write(part, tail, part.length - tail);
+        joined.write(part, tailStart, part.length - tailStart);
         return joined.toByteArray();
     }
 

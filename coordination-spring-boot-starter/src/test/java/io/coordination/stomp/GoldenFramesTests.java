@@ -69,8 +69,8 @@ class GoldenFramesTests {
 
     @Test
     void encodingMatchesGoldenFrames() throws Exception {
-        Map<String, String> encodedFrames = encodedFrames();
-        Map<String, String> goldenFrames = goldenFrames();
+        Map<String, String> encodedFrames = encodeAllFrames();
+        Map<String, String> goldenFrames = readGoldenFrames();
         assertThat(encodedFrames).containsOnlyKeys(goldenFrames.keySet());
         goldenFrames.forEach((name, frame) -> assertThat(encodedFrames.get(name).replaceFirst(ACK_HEADER_PATTERN, ""))
                 .as(
@@ -82,7 +82,7 @@ class GoldenFramesTests {
 
     @Test
     void framesOfEarlierReleasesAreRead() throws Exception {
-        Map<String, String> goldenFrames = goldenFrames();
+        Map<String, String> goldenFrames = readGoldenFrames();
         List<Frame> receivedByHub = decodeAll(goldenFrames, "dialer", new HubConversation());
         List<Frame> receivedByDialer = decodeAll(goldenFrames, "hub", new DialerConversation("localhost"));
 
@@ -90,17 +90,17 @@ class GoldenFramesTests {
         assertThat(receivedByDialer).containsExactlyElementsOf(HUB_FRAMES.values());
     }
 
-    private Map<String, String> encodedFrames() throws Exception {
+    private Map<String, String> encodeAllFrames() throws Exception {
         DialerConversation dialer = new DialerConversation("localhost");
         HubConversation hub = new HubConversation();
         Map<String, String> encodedFrames = new LinkedHashMap<>();
         // The hub must have received the subscription and the proof before it can respond to them
         for (Frame frame : DIALER_FRAMES.values()) {
             decode(hub, encode(dialer, frame), new ArrayList<>());
-            encodedFrames.put("dialer " + name(frame, encodedFrames, "dialer "), escape(encode(dialer, frame)));
+            encodedFrames.put("dialer " + uniqueName(frame, encodedFrames, "dialer "), escape(encode(dialer, frame)));
         }
         for (Frame frame : HUB_FRAMES.values()) {
-            encodedFrames.put("hub " + name(frame, encodedFrames, "hub "), escape(encode(hub, frame)));
+            encodedFrames.put("hub " + uniqueName(frame, encodedFrames, "hub "), escape(encode(hub, frame)));
         }
         return encodedFrames;
     }
@@ -133,12 +133,12 @@ class GoldenFramesTests {
     private static Map<String, Frame> framesByName(Frame... frames) {
         Map<String, Frame> framesByName = new LinkedHashMap<>();
         for (Frame frame : frames) {
-            framesByName.put(name(frame, framesByName, ""), frame);
+            framesByName.put(uniqueName(frame, framesByName, ""), frame);
         }
         return framesByName;
     }
 
-    private static String name(Frame frame, Map<String, ?> usedNames, String prefix) {
+    private static String uniqueName(Frame frame, Map<String, ?> usedNames, String prefix) {
         String name = frame.getClass().getSimpleName();
         int number = 1;
         while (usedNames.containsKey(prefix + name + (number == 1 ? "" : number))) {
@@ -147,7 +147,7 @@ class GoldenFramesTests {
         return name + (number == 1 ? "" : number);
     }
 
-    private static Map<String, String> goldenFrames() throws IOException {
+    private static Map<String, String> readGoldenFrames() throws IOException {
         Map<String, String> goldenFrames = new LinkedHashMap<>();
         try (InputStream file = GoldenFramesTests.class.getResourceAsStream("frames-version-1.txt")) {
             new String(Objects.requireNonNull(file).readAllBytes(), ISO_8859_1)
@@ -163,15 +163,15 @@ class GoldenFramesTests {
 
     /** Keeps printable characters except the backslash, and writes all other bytes in hexadecimal. */
     private static String escape(byte[] bytes) {
-        StringBuilder escape = new StringBuilder();
+        StringBuilder escaped = new StringBuilder();
         for (byte b : bytes) {
             if (b >= ' ' && b < 127 && b != '\\') {
-                escape.append((char) b);
+                escaped.append((char) b);
             } else {
-                escape.append(String.format("\\%02x", b));
+                escaped.append(String.format("\\%02x", b));
             }
         }
-        return escape.toString();
+        return escaped.toString();
     }
 
     private static byte[] unescape(String text) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.channel.Cause;
 import io.coordination.channel.Frame;
-import io.coordination.stomp.RawClient.ReceivedMessage;
+import io.coordination.stomp.RawWebSocketClient.ReceivedMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ class HubConformanceTests {
     @ParameterizedTest
     @ValueSource(strings = {"1.2", "1.0,1.1,1.2", "1.2,2.0", "1.1, 1.2"})
     void clientAcceptingVersion12IsConnected(String versions) {
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             ReceivedMessage response = client.send("CONNECT\naccept-version:" + versions + "\nhost:x\n\n\0")
                     .next();
             assertThat(response.command()).isEqualTo("CONNECTED");
@@ -57,7 +57,7 @@ class HubConformanceTests {
 
     @Test
     void stompCommandConnects() {
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             assertThat(client.send("STOMP\naccept-version:1.2\nhost:x\n\n\0")
                             .next()
                             .command())
@@ -68,7 +68,7 @@ class HubConformanceTests {
     @ParameterizedTest
     @ValueSource(strings = {"accept-version:1.1\n", "accept-version:1.0,1.1\n", ""})
     void unsupportedVersionErrorNamesSupportedVersion(String header) {
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             ReceivedMessage response =
                     client.send("CONNECT\n" + header + "host:x\n\n\0").next();
             assertThat(response.command()).isEqualTo("ERROR");
@@ -81,7 +81,7 @@ class HubConformanceTests {
 
     @Test
     void linesMayEndWithCarriageReturns() {
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             assertThat(client.send("CONNECT\r\naccept-version:1.2\r\nhost:x\r\n\r\n\0\r\n")
                             .next()
                             .command())
@@ -91,7 +91,7 @@ class HubConformanceTests {
 
     @Test
     void receiptIsSentForEachFrameThatRequestsOne() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             assertThat(client.send(SUBSCRIBE_ALL).next())
                     .isEqualTo(new ReceivedMessage("RECEIPT\nreceipt-id:s\n\n\0", false));
             client.send("SEND\ndestination:/coordination/tell\nreceipt:a-1\n\nhello\0");
@@ -109,7 +109,7 @@ class HubConformanceTests {
 
     @Test
     void dataIsAcknowledgedByNumberedReceipt() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/coordination/tell\ncoordination-number:41\nreceipt:41\n\nhello\0");
             assertThat(client.next().content()).isEqualTo("RECEIPT\nreceipt-id:41\n\n\0");
             TestEndpoint endpoint = hub.nextEndpoint();
@@ -121,7 +121,7 @@ class HubConformanceTests {
 
     @Test
     void messagesCarrySubscriptionAndAckHeaders() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send(SUBSCRIBE_ALL).next();
             TestEndpoint endpoint = hub.nextEndpoint();
             endpoint.send(
@@ -143,7 +143,7 @@ class HubConformanceTests {
 
     @Test
     void specificSubscriptionTakesPrecedenceOverWildcard() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send(SUBSCRIBE_ALL).next();
             client.send("SUBSCRIBE\nid:one\ndestination:/coordination/tell\nack:client\nreceipt:t\n\n\0")
                     .next();
@@ -156,8 +156,8 @@ class HubConformanceTests {
     }
 
     @Test
-    void missingSubscriptionDropsControlFramesAndFailsData() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+    void unsubscribedClientSkipsControlFramesButFailsOnData() {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             TestEndpoint endpoint = hub.nextEndpoint();
             endpoint.send(TestEndpoint.message(0, "tell", "control"));
             endpoint.send(TestEndpoint.message(1, "tell", "data"));
@@ -214,7 +214,7 @@ class HubConformanceTests {
                 "SEND\ndestination:/coordination/tell\0"
             })
     void invalidFrameGetsErrorAndClosesLink(String frame) {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send(SUBSCRIBE_ALL).next();
             ReceivedMessage response = client.send(frame).next();
             assertThat(response.command()).isEqualTo("ERROR");
@@ -230,14 +230,14 @@ class HubConformanceTests {
 
     @Test
     void webSocketPingsAreAnswered() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             assertThat(client.ping("there?")).isEqualTo("there?");
         }
     }
 
     @Test
     void errorIncludesReceiptIdOfFailedFrame() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             assertThat(client.send("BEGIN\ntransaction:t\nreceipt:b-1\n\n\0")
                             .next()
                             .headers())
@@ -247,7 +247,7 @@ class HubConformanceTests {
 
     @Test
     void oversizedReceiptIsNotEchoed() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("BEGIN\ntransaction:t\nreceipt:" + "\\\\".repeat(4_000) + "\n\n\0");
             assertThat(client.next().headers()).doesNotContainKey("receipt-id");
         }
@@ -255,7 +255,7 @@ class HubConformanceTests {
 
     @Test
     void frameBeforeConnectIsRejected() {
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             assertThat(client.send(SUBSCRIBE_ALL).next().headers().get("message"))
                     .contains("before CONNECT");
         }
@@ -263,7 +263,7 @@ class HubConformanceTests {
 
     @Test
     void unknownDestinationIsReportedWithoutClosingLink() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/topic/prices\n\nx\0SEND\ndestination:/coordination/No\n\nx\0"
                     + "SUBSCRIBE\nid:5\ndestination:/topic/prices\nack:client\n\n\0"
                     + "SEND\ndestination:/coordination/tell\nreceipt:still\n\nx\0");
@@ -276,7 +276,7 @@ class HubConformanceTests {
 
     @Test
     void subscriptionsAreBounded() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             for (int i = 0; i < Limits.MAX_SUBSCRIPTIONS; i++) {
                 client.send(
                         "SUBSCRIBE\nid:" + i + "\ndestination:/coordination/d" + i + "\nack:client\nreceipt:r\n\n\0");
@@ -290,7 +290,7 @@ class HubConformanceTests {
 
     @Test
     void bodyEndsAtContentLengthOrFirstNul() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             TestEndpoint endpoint = hub.nextEndpoint();
             endpoint.next();
             endpoint.next();
@@ -307,7 +307,7 @@ class HubConformanceTests {
 
     @Test
     void headerEscapesAreDecoded() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/coordination/tell\nreceipt:a\\cb\\nc\\\\d\\r\u00fc\n\n\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "a\\cb\\nc\\\\d\\r\u00fc");
         }
@@ -315,15 +315,15 @@ class HubConformanceTests {
 
     @Test
     void firstOfRepeatedHeadersIsUsed() {
-        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+        try (RawWebSocketClient client = RawWebSocketClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/coordination/tell\nreceipt:first\nreceipt:second\n\n\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "first");
         }
     }
 
     @Test
-    void framesMayBeSplitAcrossMessagesByteByByte() {
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+    void framesSentOneByteAtATimeAreReassembled() {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             String frames = "CONNECT\naccept-version:1.2\nhost:x\n\n\0\n"
                     + "SEND\ndestination:/coordination/proof\nreceipt:p\n\n\0";
             for (byte singleByte : frames.getBytes(StandardCharsets.UTF_8)) {
@@ -335,8 +335,8 @@ class HubConformanceTests {
     }
 
     @Test
-    void textClientGetsTextExceptForFramesWithBody() {
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+    void textClientGetsBinaryMessagesOnlyForFramesWithBody() {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             assertThat(client.sendText("CONNECT\naccept-version:1.2\nhost:x\n\n\0")
                             .next()
                             .text())
@@ -363,7 +363,7 @@ class HubConformanceTests {
         listener.read(connect.getBytes(StandardCharsets.UTF_8));
         assertThat(listener.heartbeatIntervals).containsExactly(Limits.MIN_HEART_BEAT);
 
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             assertThat(client.send(connect).next().headers())
                     .as("the interval is raised to the minimum")
                     .containsEntry("heart-beat", Limits.MIN_HEART_BEAT.toMillis() + ",0");
@@ -379,7 +379,7 @@ class HubConformanceTests {
     @ParameterizedTest
     @ValueSource(strings = {"x", "1", "1,2,3", "-1,5", "1;2", "99999999999,1"})
     void malformedHeartBeatHeaderIsRejected(String value) {
-        try (RawClient client = new RawClient(hub.webSocketUri())) {
+        try (RawWebSocketClient client = new RawWebSocketClient(hub.webSocketUri())) {
             assertThat(client.send("CONNECT\naccept-version:1.2\nhost:x\nheart-beat:" + value + "\n\n\0")
                             .next()
                             .headers()

@@ -48,7 +48,7 @@ class HubSideEffectTests {
     void hubLogsNoWarnings(CapturedOutput output) {
         try (TestHub hub = TestHub.acceptingAll()) {
             for (int i = 0; i < 20; i++) {
-                RawClient.connectAndHandshake(hub.webSocketUri()).close();
+                RawWebSocketClient.connectAndHandshake(hub.webSocketUri()).close();
             }
         }
         assertThat(output.getAll())
@@ -61,11 +61,11 @@ class HubSideEffectTests {
     void hubLeavesNoPropertiesFilesOrThreads() throws IOException {
         Set<String> properties = System.getProperties().stringPropertyNames();
         Set<String> tempDirectories = listTempDirectories();
-        Set<Thread> hubThreads = hubThreads();
+        Set<Thread> threadsBefore = hubThreads();
         try (TestHub hub = TestHub.acceptingAll()) {
-            RawClient.connectAndHandshake(hub.webSocketUri()).close();
+            RawWebSocketClient.connectAndHandshake(hub.webSocketUri()).close();
             assertThat(hubThreads())
-                    .filteredOn(thread -> !hubThreads.contains(thread))
+                    .filteredOn(thread -> !threadsBefore.contains(thread))
                     .isNotEmpty()
                     .allMatch(Thread::isDaemon);
             try (Stream<Path> content = Files.walk(Path.of("."), 1)) {
@@ -74,7 +74,9 @@ class HubSideEffectTests {
         }
         assertThat(System.getProperties().stringPropertyNames()).isEqualTo(properties);
         assertThat(listTempDirectories()).isEqualTo(tempDirectories);
-        Awaitility.await().atMost(java.time.Duration.ofSeconds(60)).until(() -> hubThreads.containsAll(hubThreads()));
+        Awaitility.await()
+                .atMost(java.time.Duration.ofSeconds(60))
+                .until(() -> threadsBefore.containsAll(hubThreads()));
     }
 
     @ParameterizedTest
@@ -84,7 +86,7 @@ class HubSideEffectTests {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        UrlHandlers.class.getName(),
+                        UrlHandlerFactoryApplication.class.getName(),
                         order)
                 .inheritIO()
                 .start();
@@ -94,14 +96,14 @@ class HubSideEffectTests {
     /**
      * A process that sets the URL stream handler factory, which Java allows only once, before or after a hub starts.
      */
-    static final class UrlHandlers {
+    static final class UrlHandlerFactoryApplication {
 
         public static void main(String[] args) {
             if (args[0].equals("before")) {
                 URL.setURLStreamHandlerFactory(protocol -> null);
             }
             try (TestHub hub = TestHub.acceptingAll()) {
-                RawClient.connectAndHandshake(hub.webSocketUri()).close();
+                RawWebSocketClient.connectAndHandshake(hub.webSocketUri()).close();
             }
             if (args[0].equals("after")) {
                 URL.setURLStreamHandlerFactory(protocol -> null);
@@ -112,7 +114,7 @@ class HubSideEffectTests {
     @Test
     void pipeClosesEvenIfRemoteEndDoesNotRead() throws Exception {
         try (TestHub hub = TestHub.acceptingAll();
-                NonReadingClient stuck = new NonReadingClient(hub.transport.port())) {
+                NonReadingClient nonReadingClient = new NonReadingClient(hub.transport.port())) {
             TestEndpoint hubEndpoint = hub.nextEndpoint();
             hubEndpoint.next();
             hubEndpoint.next();
@@ -121,7 +123,7 @@ class HubSideEffectTests {
             }
             hubEndpoint.pipe().close();
             assertThat(hubEndpoint.closeReason()).isEqualTo("closed locally");
-            assertThat(stuck.readToEnd()).isLessThan(400L * Body.LONGEST);
+            assertThat(nonReadingClient.readToEnd()).isLessThan(400L * Body.LONGEST);
             TestEndpoint dialerEndpoint = TestEndpoint.dialing();
             hub.transport.dial(hub.address(), dialerEndpoint);
             dialerEndpoint.pipe();

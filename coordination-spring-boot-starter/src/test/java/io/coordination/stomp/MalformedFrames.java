@@ -17,14 +17,14 @@ final class MalformedFrames {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.startsWith("#"))
-                    .map(MalformedFrames::bytes)
+                    .map(MalformedFrames::parseLine)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static byte[] bytes(String line) {
+    private static byte[] parseLine(String line) {
         int repeatMarker = line.lastIndexOf(" * ");
         int times = repeatMarker < 0 ? 1 : Integer.parseInt(line.substring(repeatMarker + 3));
         ByteArrayOutputStream output = new ByteArrayOutputStream();

@@ -1,8 +1,8 @@
 package io.coordination.stomp;
 
-import static io.coordination.stomp.BareClient.UPGRADE;
-import static io.coordination.stomp.BareClient.frame;
-import static io.coordination.stomp.BareClient.message;
+import static io.coordination.stomp.RawSocketClient.UPGRADE;
+import static io.coordination.stomp.RawSocketClient.frame;
+import static io.coordination.stomp.RawSocketClient.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -27,9 +27,9 @@ class MemoryBoundTests {
      * The memory bound for one connection: the head and body of a frame, a greeting at two bytes per character, the
      * frames waiting to be written, and an allowance for subscriptions, receipts and other small objects.
      */
-    static final int MAX_BYTES_PER_CONNECTION = 2 * Limits.BYTES_BEFORE_ACCEPTANCE
+    static final int MAX_BYTES_PER_CONNECTION = 2 * Limits.MAX_FRAME_BYTES_BEFORE_ACCEPTANCE
             + 2 * Limits.MAX_HEAD_BYTES
-            + 2 * Limits.BYTES_BEFORE_ACCEPTANCE
+            + 2 * Limits.MAX_FRAME_BYTES_BEFORE_ACCEPTANCE
             + 16 * 1024;
 
     private static final String CONNECT =
@@ -51,7 +51,7 @@ class MemoryBoundTests {
         String parameters = concatenate(1_200, i -> ";" + Integer.toString(i, 36) + "=1");
 
         try (SmallHeapHub hub = new SmallHeapHub(16)) {
-            assertThat(BareClient.exchange(hub.port, UPGRADE + message(greeting + subscriptions + unfinished)))
+            assertThat(RawSocketClient.exchange(hub.port, UPGRADE + message(greeting + subscriptions + unfinished)))
                     .contains("CONNECTED", "RECEIPT")
                     .doesNotContain("ERROR");
             long limit = hub.measureRetainedBytes() + Limits.MAX_PENDING_CONNECTIONS * MAX_BYTES_PER_CONNECTION;
@@ -85,16 +85,16 @@ class MemoryBoundTests {
     static void assertWithinBound(SmallHeapHub hub, long limit, String kind, IntFunction<String> input)
             throws IOException {
         for (int i = 0; i < 2 * Limits.MAX_PENDING_CONNECTIONS; i++) {
-            BareClient.exchange(hub.port, input.apply(i));
+            RawSocketClient.exchange(hub.port, input.apply(i));
         }
-        List<BareClient> openClients = new ArrayList<>();
+        List<RawSocketClient> openClients = new ArrayList<>();
         for (int i = 1; i < Limits.MAX_PENDING_CONNECTIONS; i++) {
-            openClients.add(new BareClient(hub.port, input.apply(i)));
+            openClients.add(new RawSocketClient(hub.port, input.apply(i)));
         }
         // The server accepts connections in order, so it has read all earlier ones when it responds to this request
-        BareClient.exchange(hub.port, "GET / HTTP/1.1\r\n\r\n");
+        RawSocketClient.exchange(hub.port, "GET / HTTP/1.1\r\n\r\n");
         long retained = hub.measureRetainedBytes();
-        for (BareClient client : openClients) {
+        for (RawSocketClient client : openClients) {
             client.close();
         }
         LOG.info("{}: {} KiB below the bound", kind, (limit - retained) / 1024);

@@ -1,6 +1,6 @@
 package io.coordination.stomp;
 
-import static io.coordination.stomp.BareClient.UPGRADE;
+import static io.coordination.stomp.RawSocketClient.UPGRADE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.channel.Cause;
@@ -24,11 +24,11 @@ class PendingConnectionsTests {
     private final TestHub hub = TestHub.acceptingAll();
     private final StompTransport dialer =
             new StompTransport(StompTransport.Settings.ofPort(0), (cause, reason, remote) -> {});
-    private final List<BareClient> clients = new ArrayList<>();
+    private final List<RawSocketClient> clients = new ArrayList<>();
 
     @AfterEach
     void close() throws IOException {
-        for (BareClient client : clients) {
+        for (RawSocketClient client : clients) {
             client.close();
         }
         dialer.close();
@@ -37,7 +37,7 @@ class PendingConnectionsTests {
 
     private void connect(int count, String input) throws IOException {
         for (int i = 0; i < count; i++) {
-            clients.add(new BareClient(hub.transport.port(), input));
+            clients.add(new RawSocketClient(hub.transport.port(), input));
         }
     }
 
@@ -126,8 +126,9 @@ class PendingConnectionsTests {
 
     @Test
     void pingsAndBlankLinesBeforeAcceptanceAreBounded() throws IOException {
-        for (String input : List.of(BareClient.frame(0x89, "x".repeat(100)), BareClient.message("\n".repeat(100)))) {
-            connect(1, UPGRADE + input.repeat(Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE / 100));
+        for (String input :
+                List.of(RawSocketClient.frame(0x89, "x".repeat(100)), RawSocketClient.message("\n".repeat(100)))) {
+            connect(1, UPGRADE + input.repeat(Limits.MAX_TOTAL_BYTES_BEFORE_ACCEPTANCE / 100));
 
             TestEndpoint endpoint = hub.nextEndpoint();
             assertThat(endpoint.nextViolation().cause()).isEqualTo(Cause.TOO_LARGE);
@@ -141,7 +142,7 @@ class PendingConnectionsTests {
         connect(
                 1,
                 UPGRADE
-                        + BareClient.message("CONNECT\naccept-version:1.2\n\n\0"
+                        + RawSocketClient.message("CONNECT\naccept-version:1.2\n\n\0"
                                 + "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\n\n\0" + send.repeat(4)
                                 + "SEND\ndestination:/coordination/proof\nreceipt:proof\n\n\0"));
 

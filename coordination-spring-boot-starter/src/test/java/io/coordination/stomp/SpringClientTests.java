@@ -78,9 +78,9 @@ class SpringClientTests {
         client.setTaskScheduler(scheduler);
         client.setMessageConverter(new SimpleMessageConverter());
         client.start();
-        StompHeaders connect = new StompHeaders();
-        connect.set("coordination-node", "spring");
-        session = client.connectAsync(hub.webSocketUri(), new WebSocketHttpHeaders(), connect, handler)
+        StompHeaders connectHeaders = new StompHeaders();
+        connectHeaders.set("coordination-node", "spring");
+        session = client.connectAsync(hub.webSocketUri(), new WebSocketHttpHeaders(), connectHeaders, handler)
                 .get(20, TimeUnit.SECONDS);
         session.setAutoReceipt(true);
     }
@@ -107,9 +107,9 @@ class SpringClientTests {
 
     private void completeHandshake() throws Exception {
         awaitReceipt(session.send(headersFor("/coordination/proof"), new byte[0]));
-        StompHeaders subscribe = headersFor("/coordination/*");
-        subscribe.setAck("client");
-        awaitReceipt(session.subscribe(subscribe, handler));
+        StompHeaders subscribeHeaders = headersFor("/coordination/*");
+        subscribeHeaders.setAck("client");
+        awaitReceipt(session.subscribe(subscribeHeaders, handler));
     }
 
     @Test
@@ -133,27 +133,27 @@ class SpringClientTests {
     void dataIsAcknowledgedBothWays() throws Exception {
         completeHandshake();
         session.setAutoReceipt(false);
-        StompHeaders data = headersFor("/coordination/echo");
-        data.set("coordination-number", "1");
-        session.send(data, new byte[] {1});
+        StompHeaders dataHeaders = headersFor("/coordination/echo");
+        dataHeaders.set("coordination-number", "1");
+        session.send(dataHeaders, new byte[] {1});
         ReceivedFrame echoed = handler.next();
         assertThat(echoed.headers().getFirst("ack")).isEqualTo("1");
         TestEndpoint hubEndpoint = hub.nextEndpoint();
         hubEndpoint.next();
         hubEndpoint.next();
         hubEndpoint.next();
-        StompHeaders acknowledge = new StompHeaders();
-        acknowledge.setId("1");
-        session.acknowledge(acknowledge, true);
+        StompHeaders ackHeaders = new StompHeaders();
+        ackHeaders.setId("1");
+        session.acknowledge(ackHeaders, true);
         assertThat(hubEndpoint.next()).isEqualTo(new io.coordination.channel.Frame.Acknowledged(1));
     }
 
     @Test
     void clientReceivesTheReasonForAnError() throws Exception {
         completeHandshake();
-        StompHeaders nack = new StompHeaders();
-        nack.setId("x");
-        session.acknowledge(nack, false);
+        StompHeaders nackHeaders = new StompHeaders();
+        nackHeaders.setId("x");
+        session.acknowledge(nackHeaders, false);
         ReceivedFrame error = handler.next();
         assertThat(error.headers().getFirst("message")).contains("NACK is not supported");
         assertThat(hub.nextEndpoint().nextViolation().cause()).isEqualTo(Cause.MALFORMED);

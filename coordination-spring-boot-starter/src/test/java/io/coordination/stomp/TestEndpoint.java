@@ -127,9 +127,9 @@ final class TestEndpoint implements Pipe.Listener {
     }
 
     @Override
-    public void opened(Pipe opened) {
+    public void opened(Pipe openedPipe) {
         countCallback();
-        pipe.complete(opened);
+        pipe.complete(openedPipe);
     }
 
     @Override

@@ -39,7 +39,7 @@ class TlsMemoryBoundTests {
     @BeforeAll
     static void createCertificate(@TempDir Path folder) throws Exception {
         Certificates certificates = new Certificates(folder);
-        KeyStore key = certificates.key("hub");
+        KeyStore key = certificates.generateKey("hub");
         keyFile = certificates.file("hub");
         bundle = Certificates.bundle(key, Certificates.createTrustStore(key));
     }
@@ -52,14 +52,14 @@ class TlsMemoryBoundTests {
         String keyShares = clientHello(KEY_SHARE_EXTENSION, "0100000100", 6_000);
 
         try (SmallHeapHub hub = new SmallHeapHub(32, keyFile.toString())) {
-            assertThat(BareClient.exchange(hub.port, clientHello))
+            assertThat(RawSocketClient.exchange(hub.port, clientHello))
                     .as("a ServerHello")
                     .startsWith("\26");
             long limit = hub.measureRetainedBytes()
                     + Limits.MAX_PENDING_CONNECTIONS * MemoryBoundTests.MAX_BYTES_PER_CONNECTION
                     + EXPANSION_FACTOR * Limits.MAX_TLS_HANDSHAKE_BYTES;
 
-            assertWithinBound(hub, limit, "plain HTTP", i -> BareClient.UPGRADE);
+            assertWithinBound(hub, limit, "plain HTTP", i -> RawSocketClient.UPGRADE);
             assertWithinBound(hub, limit, "a record that is too long", i -> "\26\3\3\177\0" + "\1".repeat(20_000));
             assertWithinBound(hub, limit, "a truncated ClientHello", i -> authorities.substring(0, 30_000));
             assertWithinBound(hub, limit, "a complete ClientHello", i -> clientHello);
@@ -71,19 +71,19 @@ class TlsMemoryBoundTests {
 
     @Test
     void oversizedHandshakesAreClosedWithoutBlockingLinks() throws Exception {
-        String large = clientHello(CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 7_500);
-        List<BareClient> clients = new ArrayList<>();
+        String largeClientHello = clientHello(CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 7_500);
+        List<RawSocketClient> clients = new ArrayList<>();
         try (TestHub hub = new TestHub(TestEndpoint::acceptingAll, bundle)) {
-            for (int i = 0; i <= Limits.MAX_TLS_HANDSHAKE_BYTES / large.length(); i++) {
-                clients.add(new BareClient(hub.transport.port(), large));
+            for (int i = 0; i <= Limits.MAX_TLS_HANDSHAKE_BYTES / largeClientHello.length(); i++) {
+                clients.add(new RawSocketClient(hub.transport.port(), largeClientHello));
             }
             Awaitility.await().until(() -> hub.refusals.contains(Cause.TOO_LARGE));
 
-            TestEndpoint end = TestEndpoint.dialing();
-            hub.transport.dial(hub.address(), end);
-            assertThat(end.pipe().isMutuallyAuthenticated()).isTrue();
+            TestEndpoint endpoint = TestEndpoint.dialing();
+            hub.transport.dial(hub.address(), endpoint);
+            assertThat(endpoint.pipe().isMutuallyAuthenticated()).isTrue();
         } finally {
-            for (BareClient client : clients) {
+            for (RawSocketClient client : clients) {
                 client.close();
             }
         }

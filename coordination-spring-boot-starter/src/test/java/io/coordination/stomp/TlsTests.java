@@ -32,8 +32,8 @@ class TlsTests {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         Certificates certificates = new Certificates(folder);
-        firstKey = certificates.key("one");
-        secondKey = certificates.key("two");
+        firstKey = certificates.generateKey("one");
+        secondKey = certificates.generateKey("two");
         hub = new TestHub(
                 TestEndpoint::acceptingAll, Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey)));
     }

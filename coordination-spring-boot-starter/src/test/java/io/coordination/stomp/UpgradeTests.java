@@ -1,7 +1,7 @@
 package io.coordination.stomp;
 
-import static io.coordination.stomp.BareClient.UPGRADE;
-import static io.coordination.stomp.BareClient.frame;
+import static io.coordination.stomp.RawSocketClient.UPGRADE;
+import static io.coordination.stomp.RawSocketClient.frame;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +28,7 @@ class UpgradeTests {
     }
 
     private String responseTo(String input) throws IOException {
-        return BareClient.exchange(hub.transport.port(), input);
+        return RawSocketClient.exchange(hub.transport.port(), input);
     }
 
     private static String replacePart(String valid, String part, String replacement) {
@@ -127,7 +127,7 @@ class UpgradeTests {
     }
 
     @Test
-    void dialerAcceptsTheTomcatResponseOfRelease01() throws Exception {
+    void dialerAcceptsResponseOfLegacyTomcatServer() throws Exception {
         TestEndpoint endpoint = dialAndRespond(
                 "Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade",
                 "\r\nUpgrade: websocket\r\nConnection: upgrade\r\nDate: Sat, 26 Dec 2026 16:00:00 GMT");
@@ -157,9 +157,9 @@ class UpgradeTests {
     void invalidCloseFrameGetsAnErrorCodeAndIsReported(int code, String text, int expectedCode) throws IOException {
         String response = responseTo(UPGRADE + frame(0x88, "" + (char) (code >> 8) + (char) (code & 0xff) + text));
 
-        ByteBuffer close = ISO_8859_1.encode(response.substring(response.indexOf("\r\n\r\n") + 4));
-        assertThat(close.get(0)).isEqualTo((byte) 0x88);
-        assertThat(close.getShort(2)).isEqualTo((short) expectedCode);
+        ByteBuffer closeFrame = ISO_8859_1.encode(response.substring(response.indexOf("\r\n\r\n") + 4));
+        assertThat(closeFrame.get(0)).isEqualTo((byte) 0x88);
+        assertThat(closeFrame.getShort(2)).isEqualTo((short) expectedCode);
         assertThat(hub.nextEndpoint().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
     }
 
@@ -168,6 +168,6 @@ class UpgradeTests {
         String frames = "CONNECT\naccept-version:1.2\n\n\0DISCONNECT\n\n\0"
                 + "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:late\n\n\0";
 
-        assertThat(responseTo(UPGRADE + BareClient.message(frames))).endsWith("\u0088\2\3\u00e8");
+        assertThat(responseTo(UPGRADE + RawSocketClient.message(frames))).endsWith("\u0088\2\3\u00e8");
     }
 }

@@ -134,14 +134,15 @@ class WebSocketCodecTests {
     @ParameterizedTest
     @ValueSource(ints = {0, 999, 1004, 1005, 1006, 1015, 2999, 5000, 65_535})
     void reservedCloseCodeIsRejected(int code) {
-        assertThatThrownBy(() -> read(close(code), 100)).hasMessage("a close frame must not have the code " + code);
+        assertThatThrownBy(() -> read(closeFrame(code), 100))
+                .hasMessage("a close frame must not have the code " + code);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1001, 1003, 1007, 1014, 3000, 4999})
     void nothingIsReadAfterACloseFrame(int code) throws Exception {
         ByteArrayOutputStream frames = new ByteArrayOutputStream();
-        frames.writeBytes(close(code));
+        frames.writeBytes(closeFrame(code));
         frames.writeBytes(frame(0x89, new byte[1], 1));
         frames.writeBytes(frame(0x82, new byte[1], 1));
 
@@ -151,7 +152,7 @@ class WebSocketCodecTests {
         assertThat(listener.data.size()).isZero();
     }
 
-    private static byte[] close(int code) {
+    private static byte[] closeFrame(int code) {
         return frame(0x88, ByteBuffer.allocate(2).putShort((short) code).array(), 1);
     }
 

@@ -190,9 +190,9 @@ public abstract class ChannelContract {
     void instanceWithWrongSecretIsRefused() {
         ContractNode a = start("a");
         ContractNode nodeWithWrongSecret =
-                node("b", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
+                startNode("b", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
         ContractNode workerWithWrongSecret =
-                node("z", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
+                startNode("z", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
 
         network.await(
                 "refusals",
@@ -210,7 +210,7 @@ public abstract class ChannelContract {
     @Test
     void instanceOfAnotherClusterIsRefusedWithReason() {
         ContractNode a = start("a");
-        ContractNode other = node("b", 1, builder -> builder.cluster("other"));
+        ContractNode other = startNode("b", 1, builder -> builder.cluster("other"));
 
         network.await(
                 "the connecting instance reports the reason",
@@ -223,7 +223,7 @@ public abstract class ChannelContract {
     @Test
     void instanceWithSkewedClockIsRefusedWithReason() {
         ContractNode a = start("a");
-        node("b", 1, clockAheadBy(Duration.ofSeconds(30)), builder -> {});
+        startNode("b", 1, clockAheadBy(Duration.ofSeconds(30)), builder -> {});
 
         network.await(
                 "the refusal reason is reported",
@@ -251,8 +251,8 @@ public abstract class ChannelContract {
 
     @Test
     void wrongInstanceAtListedAddressIsRefused() {
-        ContractNode a =
-                node("a", 1, builder -> builder.members(Map.of("a", network.address("a"), "b", network.address("c"))));
+        ContractNode a = startNode(
+                "a", 1, builder -> builder.members(Map.of("a", network.address("a"), "b", network.address("c"))));
         start("c");
 
         network.await(
@@ -308,8 +308,8 @@ public abstract class ChannelContract {
         Duration clockOffset = Duration.ofMinutes(1);
         Consumer<PeerChannelBuilder> allowClockSkew =
                 builder -> builder.maxClockDifference(clockOffset.multipliedBy(2));
-        ContractNode a = node("a", 1, allowClockSkew);
-        ContractNode b = node("b", 1, clockAheadBy(clockOffset), allowClockSkew);
+        ContractNode a = startNode("a", 1, allowClockSkew);
+        ContractNode b = startNode("b", 1, clockAheadBy(clockOffset), allowClockSkew);
         awaitLinked(b, a);
 
         for (ContractNode node : List.of(a, b)) {
@@ -325,7 +325,7 @@ public abstract class ChannelContract {
     @Test
     void differentGroupIsReportedButStillLinks() {
         ContractNode a = start("a");
-        ContractNode b = node("b", 1, builder -> builder.group("another"));
+        ContractNode b = startNode("b", 1, builder -> builder.group("another"));
         awaitLinked(a, b);
         awaitLinked(b, a);
 
@@ -340,19 +340,20 @@ public abstract class ChannelContract {
     }
 
     private ContractNode start(String id, long incarnation) {
-        return node(id, incarnation, builder -> {});
+        return startNode(id, incarnation, builder -> {});
     }
 
-    private ContractNode node(String id, long incarnation, Consumer<PeerChannelBuilder> settings) {
-        return node(id, incarnation, network.time(), settings);
+    private ContractNode startNode(String id, long incarnation, Consumer<PeerChannelBuilder> settings) {
+        return startNode(id, incarnation, network.time(), settings);
     }
 
-    private ContractNode node(String id, long incarnation, TimeSource time, Consumer<PeerChannelBuilder> settings) {
+    private ContractNode startNode(
+            String id, long incarnation, TimeSource time, Consumer<PeerChannelBuilder> settings) {
         ProcessId process = new ProcessId(id, incarnation);
-        PeerChannelBuilder builder =
-                builder(new PeerChannelBuilder(process, network.transport(id), time, network.scheduler()));
-        settings.accept(builder);
-        ContractNode node = track(new ContractNode(process, builder.build()));
+        PeerChannelBuilder channelBuilder =
+                applyDefaults(new PeerChannelBuilder(process, network.transport(id), time, network.scheduler()));
+        settings.accept(channelBuilder);
+        ContractNode node = track(new ContractNode(process, channelBuilder.build()));
         node.channel.start();
         return node;
     }
@@ -369,7 +370,7 @@ public abstract class ChannelContract {
         return node;
     }
 
-    private PeerChannelBuilder builder(PeerChannelBuilder builder) {
+    private PeerChannelBuilder applyDefaults(PeerChannelBuilder builder) {
         Map<String, URI> members = new TreeMap<>();
         List.of("a", "b", "c").forEach(node -> members.put(node, network.address(node)));
         return builder.members(members).cluster("contract").group("one").secret(SECRET);

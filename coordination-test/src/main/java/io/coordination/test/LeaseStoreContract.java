@@ -181,11 +181,11 @@ public abstract class LeaseStoreContract {
     @Test
     void expiredLeaseCannotBeRenewedAfterTakeover() {
         Resource seat = Resource.of("seat", "taken");
-        Ticket late = ticket(A);
-        expectGranted(acquire(seat, late, Duration.ofMillis(100)));
+        Ticket expired = ticket(A);
+        expectGranted(acquire(seat, expired, Duration.ofMillis(100)));
         fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
         expectGranted(acquire(seat, ticket(B), Duration.ofSeconds(60)));
-        assertThat(renew(seat, late, LEASE)).isInstanceOf(RenewAnswer.NotHeld.class);
+        assertThat(renew(seat, expired, LEASE)).isInstanceOf(RenewAnswer.NotHeld.class);
     }
 
     @Test

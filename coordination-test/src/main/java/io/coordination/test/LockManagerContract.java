@@ -88,7 +88,7 @@ public abstract class LockManagerContract {
     }
 
     @Test
-    void waiterIsServedWhenCrashedHoldersLeaseExpires() throws InterruptedException {
+    void waiterIsServedAfterHolderCrashes() throws InterruptedException {
         Lease crashed = local.acquire(SEAT, OPTIONS);
         faultyStore.onRenew(Fault.SILENT);
         faultyStore.onRelease(Fault.SILENT);
@@ -265,7 +265,7 @@ public abstract class LockManagerContract {
     }
 
     @Test
-    void failingStoreRespectsDeadlineAndBackoff() {
+    void acquireTimesOutAndBacksOffWhenStoreFails() {
         for (Fault fault : List.of(Fault.REQUEST_LOST, Fault.THROWS, Fault.SILENT)) {
             faultyStore.onAcquire(fault);
             int before = faultyStore.acquisitions();
@@ -343,7 +343,7 @@ public abstract class LockManagerContract {
     }
 
     @Test
-    void clockStepShortensLeaseByAtMostItsSize() throws InterruptedException {
+    void wallClockJumpShortensLeaseButNeverExtendsIt() throws InterruptedException {
         if (!(fixture.time() instanceof VirtualTime time)) {
             return;
         }

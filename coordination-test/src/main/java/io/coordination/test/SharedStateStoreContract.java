@@ -66,7 +66,7 @@ public abstract class SharedStateStoreContract {
     }
 
     @Test
-    void smallerTokenIsRejectedAndZeroKeepsToken() throws Exception {
+    void smallerTokenIsRejectedAndZeroKeepsStoredToken() throws Exception {
         long token = 1_840_633_541_406_155_776L;
         assertThat(store.replace(MACHINE, key, "", state("A", 1, token, "one", null)))
                 .isTrue();
@@ -100,7 +100,7 @@ public abstract class SharedStateStoreContract {
     }
 
     /** A write as observed by its writer. */
-    private record Write(long version, long startedAt, long ended) {}
+    private record Write(long version, long startedAt, long endedAt) {}
 
     @Test
     void concurrentWritesAreLinearizable() {
@@ -127,9 +127,9 @@ public abstract class SharedStateStoreContract {
                 .extracting(Write::version)
                 .isEqualTo(LongStream.rangeClosed(1, 200).boxed().toList());
         long latestStart = Long.MIN_VALUE;
-        for (Write performWrites : history) {
-            assertThat(performWrites.ended()).as("%s", performWrites).isGreaterThan(latestStart);
-            latestStart = Math.max(latestStart, performWrites.startedAt());
+        for (Write write : history) {
+            assertThat(write.endedAt()).as("%s", write).isGreaterThan(latestStart);
+            latestStart = Math.max(latestStart, write.startedAt());
         }
     }
 

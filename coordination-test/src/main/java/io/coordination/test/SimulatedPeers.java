@@ -42,7 +42,7 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
         group = new PeerGroup(VOTERS, maxGrant, Duration.ofSeconds(1), true);
         // Only the clients' machine is suspended; the voters run on other machines
         for (String voter : VOTERS) {
-            peerStores.put(voter, member(new ProcessId(voter, 1), () -> {
+            peerStores.put(voter, createPeerStore(new ProcessId(voter, 1), () -> {
                 Moment now = time.now();
                 return new Moment(now.nanos(), 1_700_000_000_000_000L + now.nanos() / 1_000);
             }));
@@ -54,10 +54,10 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
     /**
      * Stops one voter, as if it had crashed.
      *
-     * @param number the index of the voter
+     * @param index the index of the voter
      */
-    public void stopVoter(int number) {
-        PeerLeaseStore stopped = peerStores.remove(VOTERS.get(number));
+    public void stopVoter(int index) {
+        PeerLeaseStore stopped = peerStores.remove(VOTERS.get(index));
         if (stopped != null) {
             stopped.close();
         }
@@ -126,14 +126,14 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
     }
 
     private PeerLeaseStore getOrCreateWorker(Ticket ticket) {
-        return peerStores.computeIfAbsent(ticket.owner().nodeId(), node -> member(ticket.owner(), time));
+        return peerStores.computeIfAbsent(ticket.owner().nodeId(), node -> createPeerStore(ticket.owner(), time));
     }
 
-    private PeerLeaseStore member(ProcessId process, TimeSource timeSource) {
-        PeerLeaseStore member = new PeerLeaseStoreBuilder(process, group, timeSource, time, this::deliver).build();
+    private PeerLeaseStore createPeerStore(ProcessId process, TimeSource timeSource) {
+        PeerLeaseStore peerStore = new PeerLeaseStoreBuilder(process, group, timeSource, time, this::deliver).build();
         WakeUps.Subscription unused =
-                member.subscribe(resource -> listeners.forEach(listener -> listener.accept(resource)));
-        return member;
+                peerStore.subscribe(resource -> listeners.forEach(listener -> listener.accept(resource)));
+        return peerStore;
     }
 
     private void deliver(Envelope envelope) {

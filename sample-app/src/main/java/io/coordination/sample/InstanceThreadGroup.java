@@ -7,15 +7,13 @@ import java.util.concurrent.FutureTask;
 /** The threads of one instance. When several instances share a JVM, the group shows which instance wrote a log line. */
 final class InstanceThreadGroup extends ThreadGroup {
 
-    InstanceThreadGroup(String instance) {
-        super(instance);
+    InstanceThreadGroup(String instanceName) {
+        super(instanceName);
     }
 
     /** The name of the current thread's instance, or a dash if it has none. */
     static String current() {
-        return Thread.currentThread().getThreadGroup() instanceof InstanceThreadGroup instance
-                ? instance.getName()
-                : "-";
+        return Thread.currentThread().getThreadGroup() instanceof InstanceThreadGroup group ? group.getName() : "-";
     }
 
     /** Runs the task on a new thread of this group, and returns its result. */

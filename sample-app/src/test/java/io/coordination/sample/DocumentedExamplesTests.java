@@ -24,7 +24,7 @@ class DocumentedExamplesTests {
     @Test
     void eachExampleIsPartOfATest() {
         String testSources = TEST_DIRECTORIES.stream()
-                .flatMap(DocumentedExamplesTests::files)
+                .flatMap(DocumentedExamplesTests::readFiles)
                 .map(DocumentedExamplesTests::withoutWhitespace)
                 .reduce("", String::concat);
 
@@ -38,7 +38,7 @@ class DocumentedExamplesTests {
                 .isEmpty();
     }
 
-    private static Stream<String> files(String directory) {
+    private static Stream<String> readFiles(String directory) {
         try (Stream<Path> files = Files.walk(ROOT.resolve(directory))) {
             return files.filter(Files::isRegularFile).map(DocumentedExamplesTests::read).toList().stream();
         } catch (IOException e) {

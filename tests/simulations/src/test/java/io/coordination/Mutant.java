@@ -118,8 +118,8 @@ public record Mutant(List<Edit> edits) {
     }
 
     private static byte[] compile(Class<?> type, String source) {
-        URI name = URI.create("memory:/" + type.getSimpleName() + ".java");
-        JavaFileObject input = new SimpleJavaFileObject(name, JavaFileObject.Kind.SOURCE) {
+        URI uri = URI.create("memory:/" + type.getSimpleName() + ".java");
+        JavaFileObject input = new SimpleJavaFileObject(uri, JavaFileObject.Kind.SOURCE) {
             @Override
             public CharSequence getCharContent(boolean ignoreErrors) {
                 return source;
@@ -130,7 +130,7 @@ public record Mutant(List<Edit> edits) {
             @Override
             public JavaFileObject getJavaFileForOutput(
                     Location location, String className, JavaFileObject.Kind kind, FileObject sibling) {
-                return new SimpleJavaFileObject(name, kind) {
+                return new SimpleJavaFileObject(uri, kind) {
                     @Override
                     public OutputStream openOutputStream() {
                         return className.equals(type.getName()) ? bytes : OutputStream.nullOutputStream();

@@ -57,9 +57,12 @@ public final class Footprint {
                                         + " bytes that one of two instances has not handled, total for both",
                                 Math.round(WaitingMessages.measure(MESSAGES).bytes() * MESSAGES),
                                 MESSAGES),
-                        row("an `AtomicStateManager` in its initial state", machines(0), STATE_MACHINES),
-                        row("after one transition", machines(1), STATE_MACHINES),
-                        row("after 100 transitions, all retained in its history", machines(100), STATE_MACHINES)));
+                        row("an `AtomicStateManager` in its initial state", measureStateMachines(0), STATE_MACHINES),
+                        row("after one transition", measureStateMachines(1), STATE_MACHINES),
+                        row(
+                                "after 100 transitions, all retained in its history",
+                                measureStateMachines(100),
+                                STATE_MACHINES)));
         return page;
     }
 
@@ -72,7 +75,7 @@ public final class Footprint {
         Map<Resource, ReentrantLock> locks = new ConcurrentHashMap<>();
         int lockedCount = 0;
         for (int i = 0; i < IDLE_LOCKS; i++) {
-            ReentrantLock lock = locks.computeIfAbsent(name(i), name -> new ReentrantLock());
+            ReentrantLock lock = locks.computeIfAbsent(seatResource(i), resource -> new ReentrantLock());
             lock.lock();
             try {
                 lockedCount++;
@@ -86,10 +89,10 @@ public final class Footprint {
 
     private static long measureIdleLocksInManager() throws InterruptedException {
         try (DistributedLockManager manager = new LockManagerBuilder().build()) {
-            manager.acquire(name(IDLE_LOCKS), LockOptions.defaults()).close();
+            manager.acquire(seatResource(IDLE_LOCKS), LockOptions.defaults()).close();
             long before = Heap.usedBytes();
             for (int i = 0; i < IDLE_LOCKS; i++) {
-                manager.acquire(name(i), LockOptions.defaults()).close();
+                manager.acquire(seatResource(i), LockOptions.defaults()).close();
             }
             return Heap.growthSince(before, manager);
         }
@@ -99,7 +102,8 @@ public final class Footprint {
         long before = Heap.usedBytes();
         Map<Resource, ReentrantLock> locks = new ConcurrentHashMap<>();
         for (int i = 0; i < HELD_LOCKS; i++) {
-            locks.computeIfAbsent(name(i), name -> new ReentrantLock()).lock();
+            locks.computeIfAbsent(seatResource(i), resource -> new ReentrantLock())
+                    .lock();
         }
         return Heap.growthSince(before, locks);
     }
@@ -107,11 +111,11 @@ public final class Footprint {
     private static long measureHeldLocksInManager() throws InterruptedException {
         try (DistributedLockManager manager =
                 new LockManagerBuilder().maximumResources(2 * HELD_LOCKS).build()) {
-            manager.acquire(name(HELD_LOCKS), LockOptions.defaults()).close();
+            manager.acquire(seatResource(HELD_LOCKS), LockOptions.defaults()).close();
             long before = Heap.usedBytes();
             List<Lease> leases = new ArrayList<>(HELD_LOCKS);
             for (int i = 0; i < HELD_LOCKS; i++) {
-                leases.add(manager.acquire(name(i), LockOptions.defaults()));
+                leases.add(manager.acquire(seatResource(i), LockOptions.defaults()));
             }
             long growth = Heap.growthSince(before, manager);
             leases.forEach(Lease::close);
@@ -120,7 +124,7 @@ public final class Footprint {
     }
 
     private static long measureWaiters() throws InterruptedException {
-        Resource resource = name(HELD_LOCKS);
+        Resource resource = seatResource(HELD_LOCKS);
         LockOptions longWait = LockOptions.defaults().withWaitAtMost(Duration.ofHours(1));
         try (DistributedLockManager manager =
                 new LockManagerBuilder().maximumWaiting(2 * HELD_LOCKS).build()) {
@@ -138,7 +142,7 @@ public final class Footprint {
         }
     }
 
-    private static long machines(int transitions) throws InterruptedException {
+    private static long measureStateMachines(int transitions) throws InterruptedException {
         StateDefinition<Door, Door> door = StateDefinition.<Door, Door>named("door")
                 .initial(Door.CLOSED)
                 .transition(Door.CLOSED, Door.OPENED, transition -> transition.on(Door.OPENED))
@@ -163,7 +167,7 @@ public final class Footprint {
         OPENED
     }
 
-    private static Resource name(int number) {
+    private static Resource seatResource(int number) {
         return Resource.of("seat", Integer.toString(number));
     }
 }

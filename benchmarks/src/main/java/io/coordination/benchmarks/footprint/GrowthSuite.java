@@ -50,11 +50,11 @@ public final class GrowthSuite {
                 + " All items are created, their heap usage is measured, and then they are released."
                 + " Locks are local to this JVM unless a store is named.");
         measureScaling("Held names", 1_000, GrowthSuite::measureHeldLocks);
-        measureScaling("Waiters for one name, granted", 100, size -> waiters(size, waiters -> {}));
+        measureScaling("Waiters for one name, granted", 100, size -> measureWaiters(size, waiters -> {}));
         measureScaling(
                 "Waiters for one name, cancelled in reverse order",
                 100,
-                size -> waiters(size, waiters -> {
+                size -> measureWaiters(size, waiters -> {
                     Collections.reverse(waiters);
                     waiters.forEach(waiter -> waiter.cancel(false));
                 }));
@@ -66,17 +66,17 @@ public final class GrowthSuite {
                     200,
                     size -> measureLocksInTransaction(app, size));
         }
-        measureScaling("Queued operations", 1_000, GrowthSuite::operations);
+        measureScaling("Queued operations", 1_000, GrowthSuite::measureQueuedOperations);
         measureScaling("Unread messages of 100 bytes, total for sender and receiver", 1_000, WaitingMessages::measure);
         measureScaling("Rows in PostgreSQL: time per lock, bytes per row", 10_000, StoreGrowth::measureWithRows);
         measureScaling(
                 "Instances on Redis, 10,000 names: time per lock, bytes per instance",
                 1,
-                size -> StoreGrowth.instances(size, 10_000));
+                size -> StoreGrowth.measureWithInstances(size, 10_000));
         measureScaling(
                 "Instances on Redis, one name: time per lock, bytes per instance",
                 1,
-                size -> StoreGrowth.instances(size, 1));
+                size -> StoreGrowth.measureWithInstances(size, 1));
         return page;
     }
 
@@ -111,7 +111,8 @@ public final class GrowthSuite {
         }
     }
 
-    private static Cost waiters(int size, Consumer<List<CompletableFuture<Lease>>> beforeRelease) throws Exception {
+    private static Cost measureWaiters(int size, Consumer<List<CompletableFuture<Lease>>> beforeRelease)
+            throws Exception {
         try (var locks = DistributedLockManager.inThisJvm()) {
             Lease held = locks.acquire(SEAT);
             List<CompletableFuture<Lease>> waiters = new ArrayList<>();
@@ -141,7 +142,7 @@ public final class GrowthSuite {
                 () -> transactions.commit(status));
     }
 
-    private static Cost operations(int size) throws Exception {
+    private static Cost measureQueuedOperations(int size) throws Exception {
         try (var operations =
                 new OperationExecutorBuilder().queueCapacity(2 * size).build()) {
             CompletableFuture<String> gate = new CompletableFuture<>();

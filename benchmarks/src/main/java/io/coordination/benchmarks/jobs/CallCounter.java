@@ -75,9 +75,9 @@ final class CallCounter implements Tap {
 
     /** Parses Redis commands, each of which is an array of length-prefixed strings. */
     private void readRedis(InputStream in) throws IOException {
-        for (int arguments = readLength(in); arguments >= 0; arguments = readLength(in)) {
+        for (int argumentCount = readLength(in); argumentCount >= 0; argumentCount = readLength(in)) {
             boolean touchesJobRows = false;
-            for (int i = 0; i < arguments; i++) {
+            for (int i = 0; i < argumentCount; i++) {
                 touchesJobRows |= new String(in.readNBytes(readLength(in) + 2), StandardCharsets.ISO_8859_1)
                         .endsWith(":jobs\r\n");
             }

@@ -27,7 +27,7 @@ final class JobCluster implements AutoCloseable {
 
     private final Instances instances = new Instances();
     private final List<Application> applications = new ArrayList<>();
-    private final RunCounter runs = new RunCounter();
+    private final RunCounter runCounter = new RunCounter();
     private final CallCounter callCounter;
 
     JobCluster(Servers servers, Store store, int size) throws IOException {
@@ -51,8 +51,8 @@ final class JobCluster implements AutoCloseable {
         applications.forEach(Application::removeJobs);
         for (Application application : applications) {
             switch (library) {
-                case STARTER -> application.addStarterJobs(names(jobs), cron, runs);
-                case SHEDLOCK -> application.addShedLockJobs(names(jobs), cron, lockAtLeastFor, runs);
+                case STARTER -> application.addStarterJobs(names(jobs), cron, runCounter);
+                case SHEDLOCK -> application.addShedLockJobs(names(jobs), cron, lockAtLeastFor, runCounter);
             }
         }
     }
@@ -60,7 +60,7 @@ final class JobCluster implements AutoCloseable {
     /** Replaces all jobs with starter jobs that are not due. */
     void scheduleYearly(int jobs) {
         applications.forEach(Application::removeJobs);
-        applications.forEach(application -> application.addStarterJobs(names(jobs), Job.YEARLY, runs));
+        applications.forEach(application -> application.addStarterJobs(names(jobs), Job.YEARLY, runCounter));
     }
 
     private static List<String> names(int jobs) {
@@ -76,12 +76,12 @@ final class JobCluster implements AutoCloseable {
         long periodMillis = period.toMillis();
         long tick = (System.currentTimeMillis() / periodMillis + 1) * periodMillis;
         sleepUntil(tick - LEAD_TIME.toMillis());
-        RunCounter.Tick unused = runs.getAndReset();
+        RunCounter.Tick unused = runCounter.getAndReset();
         List<Result> results = new ArrayList<>();
         for (; results.size() < ticks; tick += periodMillis) {
             CallCounts before = callCounter.total();
             sleepUntil(tick + periodMillis - LEAD_TIME.toMillis());
-            RunCounter.Tick tickRuns = runs.getAndReset();
+            RunCounter.Tick tickRuns = runCounter.getAndReset();
             results.add(new Result(
                     tickRuns.runs(),
                     tickRuns.jobs(),

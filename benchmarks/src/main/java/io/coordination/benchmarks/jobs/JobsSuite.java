@@ -102,7 +102,7 @@ public final class JobsSuite {
 
     private static List<String> row(String label, double jobs, List<Result> results) {
         System.out.println(label + ": " + results);
-        boolean haveAllRun = results.stream().allMatch(result -> result.jobs() == jobs);
+        boolean allJobsRan = results.stream().allMatch(result -> result.jobs() == jobs);
         return List.of(
                 label,
                 spread(results, result -> result.runs() / jobs).format(),
@@ -110,7 +110,7 @@ public final class JobsSuite {
                 spread(results, result -> result.calls().statements() / jobs).format(),
                 spread(results, result -> result.calls().jobRowStatements() / jobs)
                         .format(),
-                haveAllRun ? spread(results, Result::millis).format() : "some did not run");
+                allJobsRan ? spread(results, Result::millis).format() : "some did not run");
     }
 
     private static Spread spread(List<Result> results, ToDoubleFunction<Result> metric) {

@@ -111,18 +111,20 @@ public final class ListenersSuite {
     private void startShops(Setup setup, Instances instances) throws IOException {
         Map<String, Instance> started = new LinkedHashMap<>();
         for (Store store : DATABASES) {
-            List<String> starter = setup.starterProperties(store, Servers.DEFAULT_DELAY, "ours");
+            List<String> starterProperties = setup.starterProperties(store, Servers.DEFAULT_DELAY, "ours");
             started.put(
-                    starter(store),
-                    instances.start(starter, Shipping.class, DurableTopic.class, DurableTopic.Listener.class));
+                    starterLabel(store),
+                    instances.start(
+                            starterProperties, Shipping.class, DurableTopic.class, DurableTopic.Listener.class));
             if (store == Store.POSTGRESQL) {
                 started.put(
                         MODULITH, instances.start(setup.modulithProperties(), Shipping.class, ModulithEvents.class));
-                List<String> scheduler = setup.propertiesWithoutStore(store, Servers.DEFAULT_DELAY, "scheduler");
-                started.put(DB_SCHEDULER, instances.start(scheduler, Shipping.class, ScheduledTasks.class));
+                List<String> schedulerProperties =
+                        setup.propertiesWithoutStore(store, Servers.DEFAULT_DELAY, "scheduler");
+                started.put(DB_SCHEDULER, instances.start(schedulerProperties, Shipping.class, ScheduledTasks.class));
             }
-            List<String> direct = setup.propertiesWithoutStore(store, Servers.DEFAULT_DELAY, "direct");
-            started.put(direct(store), instances.start(direct, Shipping.class, DirectCalls.class));
+            List<String> directProperties = setup.propertiesWithoutStore(store, Servers.DEFAULT_DELAY, "direct");
+            started.put(direct(store), instances.start(directProperties, Shipping.class, DirectCalls.class));
         }
         started.forEach((label, instance) -> shops.put(label, new Shop(instance, instance, setup.publishers())));
     }
@@ -146,7 +148,7 @@ public final class ListenersSuite {
                 Shop shop = entry.getValue();
                 handled.add(entry.getKey(), shop.handleBacklog(handler, orders, Shop.UNIQUE_KEYS));
                 shop.verify();
-                if (entry.getKey().equals(starter(Store.POSTGRESQL))) {
+                if (entry.getKey().equals(starterLabel(Store.POSTGRESQL))) {
                     String label = entry.getKey() + ", " + SMALL_KEY_COUNT + " keys";
                     handled.add(label, shop.handleBacklog(handler, orders, id -> id % SMALL_KEY_COUNT));
                     shop.verify();
@@ -189,15 +191,15 @@ public final class ListenersSuite {
     }
 
     private void addGoals(Rates handled) {
-        String starter = starter(Store.POSTGRESQL);
+        String starterRow = starterLabel(Store.POSTGRESQL);
         String title = handled.title() + ", PostgreSQL: ratio to ";
-        goals.addLowerBound(title + "Spring Modulith", 1, handled.ratio(starter, MODULITH));
-        goals.addLowerBound(title + "db-scheduler", 1, handled.ratio(starter, DB_SCHEDULER));
+        goals.addLowerBound(title + "Spring Modulith", 1, handled.ratio(starterRow, MODULITH));
+        goals.addLowerBound(title + "db-scheduler", 1, handled.ratio(starterRow, DB_SCHEDULER));
         for (Store store : DATABASES) {
             goals.addLowerBound(
                     handled.title() + ", " + store.label() + ": ratio to direct calls",
                     0.7,
-                    handled.ratio(starter(store), direct(store)));
+                    handled.ratio(starterLabel(store), direct(store)));
         }
     }
 
@@ -228,7 +230,7 @@ public final class ListenersSuite {
                 + " Timing starts before the publisher sends its commit, so it includes that flush, and"
                 + " ends at the first line of the handler.");
         for (Store store : DATABASES) {
-            for (String label : List.of(starter(store), remoteListenerLabel(store))) {
+            for (String label : List.of(starterLabel(store), remoteListenerLabel(store))) {
                 double median = millis(Objects.requireNonNull(latencies.get(label)), 0.5);
                 goals.addUpperBound(
                         "Idle, " + label.replace("**", "") + ": median, ms", 20, Spread.of(List.of(median)));
@@ -246,12 +248,12 @@ public final class ListenersSuite {
         return Latencies.quantileMicros(List.of(samples), quantile) / 1_000;
     }
 
-    private static String starter(Store store) {
+    private static String starterLabel(Store store) {
         return store.label() + ", **`oncePerApplication`**";
     }
 
     private static String remoteListenerLabel(Store store) {
-        return starter(store) + " on another instance";
+        return starterLabel(store) + " on another instance";
     }
 
     private static String direct(Store store) {

@@ -78,7 +78,7 @@ final class Shipping {
     /** {@return the number of shipments} Fails if an order was shipped more than once. */
     long countShipments() {
         return Objects.requireNonNull(jdbc.queryForObject(
-                "select count(*), count(distinct order_id) from shipment", (row, number) -> {
+                "select count(*), count(distinct order_id) from shipment", (row, rowNum) -> {
                     if (row.getLong(1) != row.getLong(2)) {
                         throw new IllegalStateException("Each order must be shipped once, but there are "
                                 + row.getLong(1) + " shipments of " + row.getLong(2) + " orders.");

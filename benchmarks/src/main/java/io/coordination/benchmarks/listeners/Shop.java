@@ -84,9 +84,9 @@ final class Shop {
                 long unused = placeOrder();
             }
         });
-        long published = System.nanoTime();
-        long handled = shipping.await(lastId.get()).latestCommitAt();
-        return new Rates(perSecond(orders, published - start), perSecond(orders, handled - start));
+        long publishedAt = System.nanoTime();
+        long handledAt = shipping.await(lastId.get()).latestCommitAt();
+        return new Rates(perSecond(orders, publishedAt - start), perSecond(orders, handledAt - start));
     }
 
     /** {@return the nanoseconds from the start of one order's commit to the call of its handler} */

@@ -33,7 +33,7 @@ final class JGroupsGroup implements Group {
         String hosts =
                 ports.stream().map(port -> Loopback.host() + "[" + port + "]").collect(Collectors.joining(","));
         for (int member = 0; member < memberCount; member++) {
-            JChannel channel = new JChannel(stack(ports.get(member), hosts, tcpProperties));
+            JChannel channel = new JChannel(createStack(ports.get(member), hosts, tcpProperties));
             members.add(channel);
             channel.setDiscardOwnMessages(true);
             channel.setReceiver(new MemberReceiver(member, listener));
@@ -48,7 +48,7 @@ final class JGroupsGroup implements Group {
      * Enables {@code TCP_NODELAY}, as {@code tcp-low-latency.xml} does. Otherwise, a message would wait until the
      * previous one is acknowledged.
      */
-    private static ProtocolStackConfigurator stack(int port, String hosts, Map<String, String> tcpProperties)
+    private static ProtocolStackConfigurator createStack(int port, String hosts, Map<String, String> tcpProperties)
             throws Exception {
         Map<String, Map<String, String>> overrides = Map.of(
                 "TCP",
@@ -87,10 +87,10 @@ final class JGroupsGroup implements Group {
         members.forEach(JChannel::close);
     }
 
-    private record MemberReceiver(int number, MessageListener listener) implements Receiver {
+    private record MemberReceiver(int member, MessageListener listener) implements Receiver {
         @Override
         public void receive(Message message) {
-            listener.onMessage(number, ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
+            listener.onMessage(member, ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
         }
     }
 }

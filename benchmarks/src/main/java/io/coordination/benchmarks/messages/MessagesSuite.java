@@ -74,8 +74,8 @@ public final class MessagesSuite {
             measureUnencrypted(LARGE_GROUP, parts.contains(Part.THREE) ? WARM_UP_ITERATIONS : FIRST_WARM_UP_ITERATIONS);
         }
         if (parts.contains(Part.MEMORY)) {
-            overhead();
-            growth();
+            measureOverhead();
+            measureScaling();
         }
         if (parts.contains(Part.ENCRYPTED)) {
             measureEncrypted();
@@ -194,7 +194,7 @@ public final class MessagesSuite {
         return rows;
     }
 
-    private void overhead() throws InterruptedException {
+    private void measureOverhead() throws InterruptedException {
         List<List<String>> rows = new ArrayList<>();
         List<Double> perMessage = new ArrayList<>();
         for (int members : OVERHEAD_MEMBER_COUNTS) {
@@ -242,12 +242,12 @@ public final class MessagesSuite {
                 rows);
     }
 
-    private void growth() throws Exception {
+    private void measureScaling() throws Exception {
         List<List<String>> rows = new ArrayList<>();
         for (int members : SCALING_MEMBER_COUNTS) {
-            ScalingCost growth = ScalingCost.of(members, iterationTime);
+            ScalingCost cost = ScalingCost.of(members, iterationTime);
             rows.add(List.of(
-                    members + " members", Spread.formatNumber(growth.micros()), Spread.formatNumber(growth.bytes())));
+                    members + " members", Spread.formatNumber(cost.micros()), Spread.formatNumber(cost.bytes())));
         }
         page.addTable(
                 "All members publish 100 bytes concurrently, in memory",
@@ -264,7 +264,7 @@ public final class MessagesSuite {
         return Spread.ofPairs(
                 values(Objects.requireNonNull(trials.get(numerator)), value),
                 values(Objects.requireNonNull(trials.get(denominator)), value),
-                (value1, value2) -> value1 / value2);
+                (numeratorValue, denominatorValue) -> numeratorValue / denominatorValue);
     }
 
     private static List<Double> values(List<Trial> trials, ToDoubleFunction<Trial> value) {

@@ -75,7 +75,7 @@ final class MessagingComparison implements Closeable {
     void warmUp(int payloadSize, int iterations, Duration iterationTime) throws Exception {
         for (int i = 0; i < iterations; i++) {
             for (Implementation implementation : groups.keySet()) {
-                trial(implementation, payloadSize, iterationTime.dividedBy(2));
+                runTrial(implementation, payloadSize, iterationTime.dividedBy(2));
             }
         }
     }
@@ -85,7 +85,7 @@ final class MessagingComparison implements Closeable {
         Map<Implementation, List<Trial>> trials = new EnumMap<>(Implementation.class);
         for (int round = 0; round < rounds; round++) {
             for (Implementation implementation : groups.keySet()) {
-                Trial trial = trial(implementation, payloadSize, iterationTime.multipliedBy(MEASURED_ITERATIONS));
+                Trial trial = runTrial(implementation, payloadSize, iterationTime.multipliedBy(MEASURED_ITERATIONS));
                 trials.computeIfAbsent(implementation, key -> new ArrayList<>()).add(trial);
                 System.out.println(
                         memberCount + " members, " + payloadSize + " bytes: " + implementation + " " + trial);
@@ -94,7 +94,7 @@ final class MessagingComparison implements Closeable {
         return trials;
     }
 
-    private Trial trial(Implementation implementation, int payloadSize, Duration duration) throws Exception {
+    private Trial runTrial(Implementation implementation, int payloadSize, Duration duration) throws Exception {
         Group group = groups.get(implementation);
         if (group == null) {
             throw new IllegalStateException(implementation + " was not started.");

@@ -77,9 +77,9 @@ final class ReceiptTracker implements Group.MessageListener {
 
     /** Returns the latencies recorded since the last call. Call only while no messages are in flight. */
     List<Latencies> drainLatencies() {
-        List<Latencies> taken = latencies;
+        List<Latencies> drained = latencies;
         latencies = newLatencies(members);
-        return taken.stream()
+        return drained.stream()
                 .filter(memberLatencies -> memberLatencies.count() > 0)
                 .toList();
     }

@@ -23,16 +23,16 @@ record ScalingCost(double micros, double bytes) {
     private static final int PAYLOAD_SIZE = 100;
     private static final double NANOS_PER_MICRO = 1_000;
 
-    static ScalingCost of(int members, Duration duration) throws Exception {
+    static ScalingCost of(int memberCount, Duration duration) throws Exception {
         LongAdder bytes = new LongAdder();
-        ReceiptTracker receipts = new ReceiptTracker(members);
-        try (InMemoryGroup group = new InMemoryGroup(members, receipts, bytes)) {
+        ReceiptTracker receipts = new ReceiptTracker(memberCount);
+        try (InMemoryGroup group = new InMemoryGroup(memberCount, receipts, bytes)) {
             double unused = new SaturationLoad(group, receipts, PAYLOAD_SIZE).run(duration);
-            long before = receipts.total();
+            long receivedBefore = receipts.total();
             long cpuTimeBefore = processCpuTime();
             bytes.reset();
             unused = new SaturationLoad(group, receipts, PAYLOAD_SIZE).run(duration);
-            double received = receipts.total() - before;
+            double received = receipts.total() - receivedBefore;
             return new ScalingCost(
                     (processCpuTime() - cpuTimeBefore) / NANOS_PER_MICRO / received,
                     bytes.sum() / received - PAYLOAD_SIZE);
@@ -50,7 +50,7 @@ record ScalingCost(double micros, double bytes) {
 
         InMemoryGroup(int memberCount, MessageListener listener, LongAdder bytes) throws InterruptedException {
             for (CountingChannel channel : CountingChannel.of(memberCount, bytes::add)) {
-                int number = members.size();
+                int memberIndex = members.size();
                 CrossInstanceSynchronizer member = new SynchronizerBuilder(
                                 channel.self(), CausalGroup.PASS_THROUGH_CODEC)
                         .channel(channel)
@@ -58,7 +58,7 @@ record ScalingCost(double micros, double bytes) {
                 member.subscribe(Subscriber.of(
                         CausalGroup.TOPIC,
                         byte[].class,
-                        message -> listener.onMessage(number, ByteBuffer.wrap(message.payload()))));
+                        message -> listener.onMessage(memberIndex, ByteBuffer.wrap(message.payload()))));
                 members.add(member);
             }
             CausalGroup.start(members);

@@ -15,7 +15,7 @@ final class SteadyLoad {
     private SteadyLoad() {}
 
     /** Returns the latencies from the publish call until the message is handled, for all other members. */
-    static List<Latencies> run(Group group, ReceiptTracker receipts, int bytes, int perSecond, Duration duration)
+    static List<Latencies> run(Group group, ReceiptTracker receipts, int payloadSize, int perSecond, Duration duration)
             throws Exception {
         long published = receipts.receivedByAll(0);
         long start = System.nanoTime();
@@ -23,7 +23,7 @@ final class SteadyLoad {
             for (long now = System.nanoTime(); now - start < due; now = System.nanoTime()) {
                 LockSupport.parkNanos(due - (now - start));
             }
-            group.publish(0, ReceiptTracker.message(0, bytes, System.nanoTime()));
+            group.publish(0, ReceiptTracker.message(0, payloadSize, System.nanoTime()));
             published++;
         }
         long expected = published;

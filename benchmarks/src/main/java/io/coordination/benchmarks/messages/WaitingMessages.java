@@ -25,7 +25,7 @@ public final class WaitingMessages {
      * them.
      */
     public static Cost measure(int count) throws Exception {
-        CountDownLatch measured = new CountDownLatch(1);
+        CountDownLatch measurementDone = new CountDownLatch(1);
         List<CrossInstanceSynchronizer> members = new ArrayList<>();
         try (Links links = Links.withMemberList(2)) {
             MessageSettings settings = MessageSettings.defaults()
@@ -42,7 +42,7 @@ public final class WaitingMessages {
             }
             CrossInstanceSynchronizer sender = members.get(0);
             CrossInstanceSynchronizer receiver = members.get(1);
-            receiver.subscribe(Subscriber.of(CausalGroup.TOPIC, byte[].class, message -> measured.await()));
+            receiver.subscribe(Subscriber.of(CausalGroup.TOPIC, byte[].class, message -> measurementDone.await()));
             links.open();
             CausalGroup.start(members);
             awaitAll(sender, Guarantee.DELIVERED);
@@ -53,11 +53,11 @@ public final class WaitingMessages {
                         awaitAll(sender, Guarantee.DELIVERED);
                     },
                     () -> {
-                        measured.countDown();
+                        measurementDone.countDown();
                         awaitAll(sender, Guarantee.HANDLED);
                     });
         } finally {
-            measured.countDown();
+            measurementDone.countDown();
             members.forEach(CrossInstanceSynchronizer::close);
         }
     }

@@ -89,8 +89,8 @@ final class BacklogBenchmark {
     }
 
     private void submit(PrioritizedQueue queue, int from, int to) {
-        for (int number = from; number < to; number++) {
-            if (queue.submit(PRIORITIES[number % PRIORITIES.length], this::recordDequeue)
+        for (int index = from; index < to; index++) {
+            if (queue.submit(PRIORITIES[index % PRIORITIES.length], this::recordDequeue)
                     .isDone()) {
                 throw new IllegalStateException("Operations must not run while the execution slot is occupied.");
             }

@@ -52,24 +52,24 @@ final class BacklogTables {
                         (longQueueCost, shortQueueCost) -> longQueueCost / shortQueueCost));
     }
 
-    private void addTable(ResultPage page, String heading, ToDoubleFunction<Cost> value) {
+    private void addTable(ResultPage page, String heading, ToDoubleFunction<Cost> metric) {
         List<List<String>> rows = new ArrayList<>();
         for (int queued : BacklogBenchmark.QUEUE_LENGTHS) {
-            List<Double> baseline = values(poolCosts, queued, value);
-            List<Double> measured = values(operationCosts, queued, value);
+            List<Double> baseline = values(poolCosts, queued, metric);
+            List<Double> measured = values(operationCosts, queued, metric);
             rows.add(List.of(
                     String.format(Locale.ROOT, "%,d queued", queued),
                     Spread.of(baseline).format(),
                     Spread.of(measured).format(),
-                    Spread.ofPairs(measured, baseline, (value1, value2) -> value1 / value2)
+                    Spread.ofPairs(measured, baseline, (measuredCost, baselineCost) -> measuredCost / baselineCost)
                             .format()));
         }
         page.addTable(heading, List.of("", "pool (reference)", "**operations**", "relative to the reference"), rows);
     }
 
-    private static List<Double> values(List<Map<Integer, Cost>> roundCosts, int queued, ToDoubleFunction<Cost> value) {
+    private static List<Double> values(List<Map<Integer, Cost>> roundCosts, int queued, ToDoubleFunction<Cost> metric) {
         return roundCosts.stream()
-                .map(costs -> value.applyAsDouble(Objects.requireNonNull(costs.get(queued))))
+                .map(costs -> metric.applyAsDouble(Objects.requireNonNull(costs.get(queued))))
                 .toList();
     }
 

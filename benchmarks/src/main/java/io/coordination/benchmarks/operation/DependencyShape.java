@@ -14,20 +14,20 @@ import java.util.stream.IntStream;
 enum DependencyShape {
     NONE("no dependencies") {
         @Override
-        Operation<?> addDependencies(Operation<?> operation, int number) {
+        Operation<?> addDependencies(Operation<?> operation, int index) {
             return operation;
         }
     },
     CHAIN("a chain: each depends on the previous one") {
         @Override
-        Operation<?> addDependencies(Operation<?> operation, int number) {
-            return number == 0 ? operation : operation.dependsOn(id(number - 1));
+        Operation<?> addDependencies(Operation<?> operation, int index) {
+            return index == 0 ? operation : operation.dependsOn(id(index - 1));
         }
     },
     FAN_IN("one depends on 10,000") {
         @Override
-        Operation<?> addDependencies(Operation<?> operation, int number) {
-            return number < DEPENDENCY_COUNT
+        Operation<?> addDependencies(Operation<?> operation, int index) {
+            return index < DEPENDENCY_COUNT
                     ? operation
                     : operation.dependsOn(IntStream.range(0, DEPENDENCY_COUNT)
                             .mapToObj(DependencyShape::id)
@@ -36,8 +36,8 @@ enum DependencyShape {
     },
     FAN_OUT("10,000 depend on one") {
         @Override
-        Operation<?> addDependencies(Operation<?> operation, int number) {
-            return number == 0 ? operation : operation.dependsOn(id(0));
+        Operation<?> addDependencies(Operation<?> operation, int index) {
+            return index == 0 ? operation : operation.dependsOn(id(0));
         }
     };
 
@@ -88,20 +88,20 @@ enum DependencyShape {
             CountDownLatch done = new CountDownLatch(DEPENDENCY_COUNT + 1);
             Gate gate = Gate.block(queue);
             long before = Heap.usedBytes();
-            List<Operation<?>> operations = operations(done);
+            List<Operation<?>> operations = createOperations(done);
             long start = System.nanoTime();
             submit(queue, operations, asBatch);
-            long submitted = System.nanoTime();
+            long submittedAt = System.nanoTime();
             operations.clear();
             long heapGrowth = Heap.growthSince(before, queue);
-            long opened = System.nanoTime();
+            long openedAt = System.nanoTime();
             gate.open();
             done.await();
-            return new Cost(submitted - start, System.nanoTime() - opened, heapGrowth);
+            return new Cost(submittedAt - start, System.nanoTime() - openedAt, heapGrowth);
         }
     }
 
-    private List<Operation<?>> operations(CountDownLatch done) {
+    private List<Operation<?>> createOperations(CountDownLatch done) {
         List<Operation<?>> operations = new ArrayList<>(DEPENDENCY_COUNT + 1);
         for (int i = 0; i <= DEPENDENCY_COUNT; i++) {
             Operation<?> operation = Operation.of("benchmark", context -> {
@@ -123,9 +123,9 @@ enum DependencyShape {
         }
     }
 
-    abstract Operation<?> addDependencies(Operation<?> operation, int number);
+    abstract Operation<?> addDependencies(Operation<?> operation, int index);
 
-    private static String id(int number) {
-        return "operation-" + number;
+    private static String id(int index) {
+        return "operation-" + index;
     }
 }

@@ -67,7 +67,7 @@ final class FootprintTables {
         page.addTable(heading, List.of("", "ns to submit", "ns to run", "bytes of heap"), rows);
     }
 
-    private static String format(List<DependencyShape.Cost> costs, ToDoubleFunction<DependencyShape.Cost> value) {
-        return Spread.of(costs.stream().mapToDouble(value).boxed().toList()).format();
+    private static String format(List<DependencyShape.Cost> costs, ToDoubleFunction<DependencyShape.Cost> metric) {
+        return Spread.of(costs.stream().mapToDouble(metric).boxed().toList()).format();
     }
 }

@@ -43,7 +43,7 @@ final class PriorityPool implements PrioritizedQueue {
     private final class Task extends FutureTask<Object> implements Comparable<Task> {
 
         private final Priority priority;
-        private final long number = sequence.getAndIncrement();
+        private final long sequenceNumber = sequence.getAndIncrement();
 
         Task(Priority priority, Supplier<?> body) {
             super(body::get);
@@ -59,7 +59,7 @@ final class PriorityPool implements PrioritizedQueue {
         @SuppressWarnings("EnumOrdinal") // the constants are declared from highest to lowest priority
         public int compareTo(Task other) {
             return priority == other.priority
-                    ? Long.compare(number, other.number)
+                    ? Long.compare(sequenceNumber, other.sequenceNumber)
                     : Integer.compare(priority.ordinal(), other.priority.ordinal());
         }
     }

@@ -19,12 +19,12 @@ final class QueueFootprint {
     private QueueFootprint() {}
 
     static double measureSinglePriority(PrioritizedQueue queue) throws InterruptedException {
-        return measure(queue, (number, done) -> queue.submit(() -> count(done)));
+        return measure(queue, (index, done) -> queue.submit(() -> countDown(done)));
     }
 
     static double measureMixedPriorities(PrioritizedQueue queue) throws InterruptedException {
         return measure(
-                queue, (number, done) -> queue.submit(PRIORITIES[number % PRIORITIES.length], () -> count(done)));
+                queue, (index, done) -> queue.submit(PRIORITIES[index % PRIORITIES.length], () -> countDown(done)));
     }
 
     /** Measures the bytes per queued task, and closes the queue. */
@@ -52,7 +52,7 @@ final class QueueFootprint {
         return heapGrowth;
     }
 
-    private static boolean count(CountDownLatch done) {
+    private static boolean countDown(CountDownLatch done) {
         done.countDown();
         return true;
     }

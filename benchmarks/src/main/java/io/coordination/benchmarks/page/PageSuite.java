@@ -73,7 +73,7 @@ public final class PageSuite {
     }
 
     private static ResultPage measure(CoordinationPageEndpoint endpoint) throws InterruptedException {
-        JsonMapper json = new JsonMapper();
+        JsonMapper mapper = new JsonMapper();
         List<Double> seconds = new ArrayList<>();
         List<Double> cpuPercentages = new ArrayList<>();
         List<Double> responseCounts = new ArrayList<>();
@@ -81,7 +81,7 @@ public final class PageSuite {
             Map<Long, Long> before = cpuTimes();
             long callerCpuNanos = THREADS.getCurrentThreadCpuTime();
             long start = System.nanoTime();
-            String view = json.writeValueAsString(endpoint.overview(null));
+            String view = mapper.writeValueAsString(endpoint.overview(null));
             seconds.add((System.nanoTime() - start) / 1e9);
             callerCpuNanos = THREADS.getCurrentThreadCpuTime() - callerCpuNanos;
             long busiestThreadsNanos = cpuTimes().entrySet().stream()

@@ -27,7 +27,7 @@ final class Database implements Closeable {
     }
 
     /** Creates the connection pool for one instance. */
-    HikariDataSource pool() {
+    HikariDataSource createPool() {
         HikariDataSource pool = new HikariDataSource();
         pool.setJdbcUrl(server.getJdbcUrl("postgres", "postgres"));
         pools.add(pool);

@@ -39,7 +39,7 @@ final class DiscoveredInstance implements AutoCloseable {
     /** One instance's access to a store. */
     record StoreAccess(Registry registry, Mailbox mailbox, Runnable cleanup) {
         static StoreAccess of(Database postgres, ProcessId self) {
-            HikariDataSource pool = postgres.pool();
+            HikariDataSource pool = postgres.createPool();
             pool.setMaximumPoolSize(3);
             pool.setMinimumIdle(1);
             PostgresWakeUps wakeUps = new PostgresWakeUps(pool, self, TIMEOUT);

@@ -46,7 +46,7 @@ public final class DiscoverySuite {
                 + " A start that has not finished after 60 s is aborted and counts as 60 s."
                 + " Their 1,225 TLS handshakes share the cores of this machine." + " Messages are 100 bytes long.");
         try (Database postgres = Database.startPostgres()) {
-            new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.pool());
+            new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.createPool());
             measure("PostgreSQL", self -> DiscoveredInstance.StoreAccess.of(postgres, self));
         }
         try (Redis redis = new Redis()) {
@@ -58,16 +58,18 @@ public final class DiscoverySuite {
 
     private void measure(String store, Function<ProcessId, DiscoveredInstance.StoreAccess> accessFactory)
             throws InterruptedException {
-        Supplier<DiscoveredInstance> direct = () -> addInstance(accessFactory, Loopback.createTransport(0));
-        measureThreeInstances(store + ", direct links: ", direct);
+        Supplier<DiscoveredInstance> directInstanceFactory =
+                () -> addInstance(accessFactory, Loopback.createTransport(0));
+        measureThreeInstances(store + ", direct links: ", directInstanceFactory);
         measureThreeInstances(store + ", through the store: ", () -> addInstance(accessFactory, null));
-        measureLargeCluster(store + ": ", direct);
+        measureLargeCluster(store + ": ", directInstanceFactory);
     }
 
     private DiscoveredInstance addInstance(
-            Function<ProcessId, DiscoveredInstance.StoreAccess> accessFactory, @Nullable StompTransport direct) {
+            Function<ProcessId, DiscoveredInstance.StoreAccess> accessFactory,
+            @Nullable StompTransport directTransport) {
         ProcessId self = new ProcessId("copy-" + startedCount++, System.currentTimeMillis());
-        DiscoveredInstance instance = new DiscoveredInstance(self, accessFactory.apply(self), direct);
+        DiscoveredInstance instance = new DiscoveredInstance(self, accessFactory.apply(self), directTransport);
         instances.add(instance);
         return instance;
     }

@@ -54,7 +54,7 @@ final class ElectionProcess {
         int processIndex = Integer.parseInt(arguments[1]);
         StepDown stepDown = switch (FailoverSuite.ElectionImplementation.valueOf(arguments[0])) {
             case ELECTION -> startCoordinator(processIndex, Boolean.parseBoolean(arguments[2]), arguments[3]);
-            case LATCH -> leaderLatch(processIndex, arguments[3]);
+            case LATCH -> startLeaderLatch(processIndex, arguments[3]);
             case INITIATOR -> startLeaderInitiator(processIndex, Integer.parseInt(arguments[3]));
         };
         printEvent("READY");
@@ -79,7 +79,7 @@ final class ElectionProcess {
             members.put("node-" + i, Loopback.address(portNumbers.get(i)));
         }
         PeerGroup group = new PeerGroup(List.copyOf(members.keySet()), LEASE, Duration.ofSeconds(1), false);
-        Voters.Node node = Voters.node(
+        Voters.Node node = Voters.createNode(
                 "node-" + processIndex,
                 portNumbers.get(processIndex),
                 members,
@@ -104,7 +104,7 @@ final class ElectionProcess {
         return () -> coordinator.stepDown(GROUP).toCompletableFuture().join();
     }
 
-    private static StepDown leaderLatch(int processIndex, String servers) throws Exception {
+    private static StepDown startLeaderLatch(int processIndex, String servers) throws Exception {
         CuratorFramework client = CuratorFrameworkFactory.newClient(
                 servers, (int) LEASE.toMillis(), (int) LEASE.toMillis(), new RetryOneTime(100));
         client.start();

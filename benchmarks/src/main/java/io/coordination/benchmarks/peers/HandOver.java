@@ -20,22 +20,22 @@ final class HandOver {
     private static final Duration PAUSE = Duration.ofMillis(5);
 
     private final List<? extends Client> clients;
-    private final int handOvers;
+    private final int handOverCount;
     private final Latencies latencies = new Latencies();
     private final List<Semaphore> acquireSignals = List.of(new Semaphore(0), new Semaphore(0));
     private volatile long releaseCalledAt;
 
-    HandOver(List<? extends Client> clients, int handOvers) {
+    HandOver(List<? extends Client> clients, int handOverCount) {
         this.clients = clients;
-        this.handOvers = handOvers;
+        this.handOverCount = handOverCount;
     }
 
     /** Measures the time from one client's release call until the other client's acquire call returns. */
     Latencies run() throws Exception {
         ExecutorService executor = Executors.newFixedThreadPool(2);
         try {
-            Future<?> first = executor.submit(() -> handOvers(0));
-            Future<?> second = executor.submit(() -> handOvers(1));
+            Future<?> first = executor.submit(() -> runClient(0));
+            Future<?> second = executor.submit(() -> runClient(1));
             first.get();
             second.get();
         } finally {
@@ -44,12 +44,12 @@ final class HandOver {
         return latencies;
     }
 
-    private @org.jspecify.annotations.Nullable Void handOvers(int index) throws Exception {
+    private @org.jspecify.annotations.Nullable Void runClient(int index) throws Exception {
         Client client = clients.get(index);
         if (index == 0) {
             client.acquire(LockComparison.LOCK_NAME);
         }
-        for (int handOver = 0; handOver < handOvers; handOver++) {
+        for (int handOver = 0; handOver < handOverCount; handOver++) {
             if (handOver % 2 == index) {
                 acquireSignals.get(1 - index).release();
                 TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
@@ -61,16 +61,16 @@ final class HandOver {
                 latencies.add(System.nanoTime() - releaseCalledAt);
             }
         }
-        if (handOvers % 2 == index) {
+        if (handOverCount % 2 == index) {
             client.release();
         }
         return null;
     }
 
     /** Measures a single call made after the same pause. */
-    static Latencies measureBaseline(Client client, int handOvers) throws Exception {
+    static Latencies measureBaseline(Client client, int handOverCount) throws Exception {
         Latencies latencies = new Latencies();
-        for (int handOver = 0; handOver < handOvers; handOver++) {
+        for (int handOver = 0; handOver < handOverCount; handOver++) {
             TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
             long startedAt = System.nanoTime();
             client.acquire(LockComparison.LOCK_NAME);

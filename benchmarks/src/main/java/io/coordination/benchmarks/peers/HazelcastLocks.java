@@ -41,10 +41,10 @@ final class HazelcastLocks implements Locks {
         for (HazelcastInstance instance : instances) {
             Await.until(instance.getPartitionService()::isClusterSafe, "the partition migration has finished");
         }
-        namePrefix = namePrefix();
+        namePrefix = findNamePrefix();
     }
 
-    private String namePrefix() {
+    private String findNamePrefix() {
         HazelcastInstance last = instances.get(INSTANCES - 1);
         int number = 0;
         while (!last.getCluster()

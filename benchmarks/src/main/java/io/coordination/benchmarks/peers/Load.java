@@ -20,10 +20,10 @@ final class Load {
     private final List<? extends Client> clients;
     private final String[] names;
 
-    Load(List<? extends Client> clients, int names) {
+    Load(List<? extends Client> clients, int nameCount) {
         this.clients = clients;
-        this.names = new String[names];
-        for (int i = 0; i < names; i++) {
+        this.names = new String[nameCount];
+        for (int i = 0; i < nameCount; i++) {
             this.names[i] = lockName(i);
         }
     }

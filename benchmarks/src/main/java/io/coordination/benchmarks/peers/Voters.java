@@ -69,7 +69,7 @@ final class Voters implements Locks {
         }
         SystemTimeSource time = new SystemTimeSource();
         PeerGroup group = new PeerGroup(List.copyOf(members.keySet()), GRANT_DURATION, Duration.ofSeconds(1), false);
-        ports.forEach((node, port) -> nodes.add(node(node, port, members, group, time, decorator, true)));
+        ports.forEach((nodeId, port) -> nodes.add(createNode(nodeId, port, members, group, time, decorator, true)));
         for (Node node : nodes) {
             node.channel.start();
             node.store.start();
@@ -84,7 +84,7 @@ final class Voters implements Locks {
      *
      * @param isFirstStart whether it is certain that no earlier process of any voter is still running
      */
-    static Node node(
+    static Node createNode(
             String name,
             int port,
             Map<String, URI> members,

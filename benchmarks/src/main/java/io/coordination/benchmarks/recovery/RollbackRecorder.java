@@ -33,11 +33,11 @@ final class RollbackRecorder {
      * if progress stops.
      */
     Times awaitRollbacks(int orders) throws InterruptedException {
-        for (int seen = commitTimes.size(); seen < orders; seen = commitTimes.size()) {
-            int before = seen;
+        for (int committedCount = commitTimes.size(); committedCount < orders; committedCount = commitTimes.size()) {
+            int previousCount = committedCount;
             Await.until(
-                    () -> commitTimes.size() > before,
-                    "more than " + before + " of " + orders + " orders are refunded");
+                    () -> commitTimes.size() > previousCount,
+                    "more than " + previousCount + " of " + orders + " orders are refunded");
         }
         Times times =
                 new Times(summarize(beginTimes).getMin(), summarize(commitTimes).getMax(), calls.getAndSet(0));

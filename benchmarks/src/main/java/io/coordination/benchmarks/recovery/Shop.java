@@ -102,11 +102,11 @@ final class Shop implements AutoCloseable {
     }
 
     private Seller seller(Implementation implementation) {
-        Sales bean = instance.bean(Sales.class);
+        Sales sales = instance.bean(Sales.class);
         return switch (implementation) {
-            case PLAIN -> bean::sell;
-            case DURABLE -> bean::sellDurably;
-            case DURABLE_ID -> new IdempotentSales(bean);
+            case PLAIN -> sales::sell;
+            case DURABLE -> sales::sellDurably;
+            case DURABLE_ID -> new IdempotentSales(sales);
             case DBOS -> instance.bean(DbosSales.class);
             case DB_SCHEDULER -> instance.bean(ScheduledSales.class);
         };

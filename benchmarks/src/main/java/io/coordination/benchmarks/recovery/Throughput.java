@@ -109,8 +109,8 @@ final class Throughput {
             }
         }
         List<List<String>> rows = new ArrayList<>();
-        trials.forEach((implementation, rounds) -> {
-            List<String> row = new ArrayList<>(rounds.leadingCells(implementation.label));
+        trials.forEach((implementation, implementationTrials) -> {
+            List<String> row = new ArrayList<>(implementationTrials.leadingCells(implementation.label));
             row.add(Trials.ratio(trials, implementation, Implementation.PLAIN).format());
             row.add(Spread.formatNumber(Spread.of(Objects.requireNonNull(commits.get(implementation)))
                     .median()));

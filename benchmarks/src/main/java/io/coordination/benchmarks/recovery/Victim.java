@@ -30,7 +30,7 @@ final class Victim {
     /** Arguments: the method, the id before the first order, the number of orders, and the application's properties. */
     public static void main(String[] arguments) throws Exception {
         // The parent reads the standard output, so the log must go elsewhere
-        PrintStream parent = System.out;
+        PrintStream parentOutput = System.out;
         System.setOut(System.err);
         Method method = Method.valueOf(arguments[0]);
         long afterId = Long.parseLong(arguments[1]);
@@ -46,7 +46,7 @@ final class Victim {
             call.get();
         }
         threads.shutdown();
-        parent.println("READY " + System.nanoTime());
+        parentOutput.println("READY " + System.nanoTime());
         int unused = System.in.read();
         Runtime.getRuntime().halt(0);
     }

@@ -51,9 +51,9 @@ record StartupResult(double millis, double cpuMillis, List<String> threads) {
     }
 
     private static long processCpuMillis() {
-        var system = ManagementFactory.getOperatingSystemMXBean();
-        return system instanceof com.sun.management.OperatingSystemMXBean process
-                ? TimeUnit.NANOSECONDS.toMillis(process.getProcessCpuTime())
+        var osBean = ManagementFactory.getOperatingSystemMXBean();
+        return osBean instanceof com.sun.management.OperatingSystemMXBean extendedOsBean
+                ? TimeUnit.NANOSECONDS.toMillis(extendedOsBean.getProcessCpuTime())
                 : 0;
     }
 }

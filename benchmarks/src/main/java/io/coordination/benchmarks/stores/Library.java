@@ -40,11 +40,11 @@ enum Library {
         this.stores = Set.of(stores);
     }
 
-    static Library baselineFor(Store store, KeyPattern keyPatterns) {
+    static Library baselineFor(Store store, KeyPattern keyPattern) {
         if (store == Store.REDIS) {
             return BARE_COMMANDS;
         }
-        return keyPatterns == KeyPattern.NEW ? BARE_INSERTS : BARE_UPDATES;
+        return keyPattern == KeyPattern.NEW ? BARE_INSERTS : BARE_UPDATES;
     }
 
     boolean supports(Store store) {

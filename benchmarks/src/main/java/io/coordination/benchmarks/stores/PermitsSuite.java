@@ -26,7 +26,7 @@ public final class PermitsSuite {
     private static final int WARM_UP_ITERATIONS = 5;
 
     /** The single-threaded scenario comes last, because its few calls would never trigger JIT compilation. */
-    private enum Setting {
+    private enum Scenario {
         FREE("200 threads, 1,000 permits, no work", 200, 1_000, 0),
         HALF("200 threads, 100 permits, 10 ms of work", 200, 100, 10),
         FEW("200 threads, 5 permits, no work", 200, 5, 0),
@@ -39,7 +39,7 @@ public final class PermitsSuite {
         final int permits;
         final long workMillis;
 
-        Setting(String label, int threads, int permits, long workMillis) {
+        Scenario(String label, int threads, int permits, long workMillis) {
             this.label = label;
             this.threads = threads;
             this.permits = permits;
@@ -54,7 +54,7 @@ public final class PermitsSuite {
     private final Schedule schedule;
 
     /** The call factories of the two instances, for each subject (an implementation on one store). */
-    private final Map<String, List<Function<Setting, Load.Call>>> subjects = new LinkedHashMap<>();
+    private final Map<String, List<Function<Scenario, Load.Call>>> subjects = new LinkedHashMap<>();
 
     public PermitsSuite(int rounds, Duration iteration) {
         this.schedule = new Schedule(rounds, iteration);
@@ -76,14 +76,14 @@ public final class PermitsSuite {
                 List<String> properties = servers.properties(store, Servers.DEFAULT_DELAY);
                 addSubjects(store, List.of(instances.start(properties), instances.start(properties)));
             }
-            for (Load load : loads(Setting.FREE).values()) {
+            for (Load load : loads(Scenario.FREE).values()) {
                 schedule.warmUp(load, WARM_UP_ITERATIONS);
             }
-            for (Setting setting : Setting.values()) {
-                Map<String, Trials> results = schedule.measure(setting.label, loads(setting), 1);
-                Trials.addTable(page, setting.label, "calls", results);
+            for (Scenario scenario : Scenario.values()) {
+                Map<String, Trials> results = schedule.measure(scenario.label, loads(scenario), 1);
+                Trials.addTable(page, scenario.label, "calls", results);
                 goals.addLowerBound(
-                        setting.label + ", Redis: ratio to Redisson",
+                        scenario.label + ", Redis: ratio to Redisson",
                         1,
                         Trials.ratio(results, label(Store.REDIS), REDISSON));
             }
@@ -103,13 +103,13 @@ public final class PermitsSuite {
         }
     }
 
-    private Map<String, Load> loads(Setting setting) {
+    private Map<String, Load> loads(Scenario scenario) {
         Map<String, Load> loads = new LinkedHashMap<>();
         subjects.forEach((label, instances) -> loads.put(
                 label,
                 new Load(
-                        setting.threads,
-                        thread -> instances.get(thread % instances.size()).apply(setting))));
+                        scenario.threads,
+                        thread -> instances.get(thread % instances.size()).apply(scenario))));
         return loads;
     }
 
@@ -117,24 +117,24 @@ public final class PermitsSuite {
         return store.label() + ", **permits**";
     }
 
-    private static Function<Setting, Load.Call> starterCallFactory(Instance instance) {
+    private static Function<Scenario, Load.Call> starterCallFactory(Instance instance) {
         DistributedLockManager locks = instance.locks();
-        return setting -> {
-            Resource lock = Resource.of("benchmark", setting.name());
-            LockOptions options = LockOptions.defaults().withPermits(setting.permits);
-            return () -> locks.run(lock, options, lease -> setting.simulateWork());
+        return scenario -> {
+            Resource lock = Resource.of("benchmark", scenario.name());
+            LockOptions options = LockOptions.defaults().withPermits(scenario.permits);
+            return () -> locks.run(lock, options, lease -> scenario.simulateWork());
         };
     }
 
-    private static Function<Setting, Load.Call> redissonCallFactory(Instance instance) {
+    private static Function<Scenario, Load.Call> redissonCallFactory(Instance instance) {
         RedissonClient client = ThirdPartyLockers.redissonClient(instance);
-        return setting -> {
-            RPermitExpirableSemaphore semaphore = client.getPermitExpirableSemaphore("redisson:" + setting.name());
-            semaphore.trySetPermits(setting.permits);
+        return scenario -> {
+            RPermitExpirableSemaphore semaphore = client.getPermitExpirableSemaphore("redisson:" + scenario.name());
+            semaphore.trySetPermits(scenario.permits);
             return () -> {
                 String permit = semaphore.acquire(ThirdPartyLockers.EXPIRY.toSeconds(), TimeUnit.SECONDS);
                 try {
-                    setting.simulateWork();
+                    scenario.simulateWork();
                 } finally {
                     semaphore.release(permit);
                 }

@@ -36,15 +36,15 @@ public final class Servers implements Closeable {
     /** Returns the properties for one of several databases on the server. The database is created on first use. */
     public List<String> properties(Store store, Duration delay, String database) throws IOException {
         int port = port(store, database);
-        return store.properties(delay.isZero() ? port : relay(new DelayingRelay(port, delay, null)), database);
+        return store.properties(delay.isZero() ? port : registerRelay(new DelayingRelay(port, delay, null)), database);
     }
 
     /** Returns the properties for a connection through a relay whose {@link Tap} reads all requests. */
     public List<String> properties(Store store, Duration delay, String database, Tap tap) throws IOException {
-        return store.properties(relay(new DelayingRelay(port(store, database), delay, tap)), database);
+        return store.properties(registerRelay(new DelayingRelay(port(store, database), delay, tap)), database);
     }
 
-    private int relay(DelayingRelay relay) {
+    private int registerRelay(DelayingRelay relay) {
         closeables.push(relay);
         return relay.port();
     }

@@ -56,7 +56,7 @@ public final class StoreGrowth {
      * Measures the cost with the given number of instances, each with one thread. The memory figure covers the whole
      * application.
      */
-    public static Cost instances(int count, int lockNameCount) throws Exception {
+    public static Cost measureWithInstances(int count, int lockNameCount) throws Exception {
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
             List<String> properties = properties(servers, Store.REDIS, NO_LINKS);

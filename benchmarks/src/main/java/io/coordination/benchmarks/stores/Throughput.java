@@ -23,7 +23,7 @@ final class Throughput implements Measurement {
     private static final int WARM_UP_ITERATIONS = 6;
 
     /** The single-threaded scenarios come last, because their few calls would never trigger JIT compilation. */
-    private enum Setting {
+    private enum Scenario {
         MANY_REUSED("200 threads, reused keys", MANY_THREADS, KeyPattern.REUSED),
         MANY_NEW("200 threads, new keys", MANY_THREADS, KeyPattern.NEW),
         MANY_HOT("200 threads in two instances, one hot key", MANY_THREADS, KeyPattern.HOT),
@@ -32,12 +32,12 @@ final class Throughput implements Measurement {
 
         final String label;
         final int threads;
-        final KeyPattern keys;
+        final KeyPattern keyPattern;
 
-        Setting(String label, int threads, KeyPattern keys) {
+        Scenario(String label, int threads, KeyPattern keyPattern) {
             this.label = label;
             this.threads = threads;
-            this.keys = keys;
+            this.keyPattern = keyPattern;
         }
     }
 
@@ -76,13 +76,13 @@ final class Throughput implements Measurement {
                 List<String> properties = servers.properties(store, Servers.DEFAULT_DELAY);
                 addSubjects(store, instances.start(properties), instances.start(properties));
             }
-            for (Load load : loads(Setting.MANY_NEW).values()) {
+            for (Load load : loads(Scenario.MANY_NEW).values()) {
                 schedule.warmUp(load, WARM_UP_ITERATIONS);
             }
-            for (Setting setting : Setting.values()) {
-                Map<Subject, Trials> results = measure(setting);
-                Trials.addTable(page, setting.label, "locks", results);
-                stores.forEach(store -> addGoal(goals, setting, store, results));
+            for (Scenario scenario : Scenario.values()) {
+                Map<Subject, Trials> results = measure(scenario);
+                Trials.addTable(page, scenario.label, "locks", results);
+                stores.forEach(store -> addGoal(goals, scenario, store, results));
             }
         }
     }
@@ -98,9 +98,9 @@ final class Throughput implements Measurement {
         }
     }
 
-    private Map<Subject, Trials> measure(Setting setting) throws InterruptedException {
-        Map<Subject, Load> loads = loads(setting);
-        if (setting.keys == KeyPattern.REUSED) {
+    private Map<Subject, Trials> measure(Scenario scenario) throws InterruptedException {
+        Map<Subject, Load> loads = loads(scenario);
+        if (scenario.keyPattern == KeyPattern.REUSED) {
             // Use each key once before the first round. With a duration of zero, each thread makes exactly one call.
             for (Load load : loads.values()) {
                 for (int key = 0; key < KeyPattern.REUSED_KEYS_PER_THREAD; key++) {
@@ -108,40 +108,42 @@ final class Throughput implements Measurement {
                 }
             }
         }
-        return schedule.measure(setting.label, loads, 1);
+        return schedule.measure(scenario.label, loads, 1);
     }
 
-    private Map<Subject, Load> loads(Setting setting) {
+    private Map<Subject, Load> loads(Scenario scenario) {
         Map<Subject, Load> loads = new LinkedHashMap<>();
         lockers.forEach((subject, instanceLockers) -> {
-            if (subject.library().supports(setting.keys)) {
+            if (subject.library().supports(scenario.keyPattern)) {
                 loads.put(
                         subject,
-                        setting.keys.createLoad(
-                                setting.threads,
-                                setting.keys == KeyPattern.HOT ? instanceLockers : instanceLockers.subList(0, 1)));
+                        scenario.keyPattern.createLoad(
+                                scenario.threads,
+                                scenario.keyPattern == KeyPattern.HOT
+                                        ? instanceLockers
+                                        : instanceLockers.subList(0, 1)));
             }
         });
         return loads;
     }
 
-    private static void addGoal(GoalTable goals, Setting setting, Store store, Map<Subject, Trials> results) {
+    private static void addGoal(GoalTable goals, Scenario scenario, Store store, Map<Subject, Trials> results) {
         double goal;
-        if (setting.threads == 1) {
+        if (scenario.threads == 1) {
             goal = 0.9;
-        } else if (setting == Setting.MANY_NEW && store == Store.POSTGRESQL) {
+        } else if (scenario == Scenario.MANY_NEW && store == Store.POSTGRESQL) {
             goal = 4;
-        } else if (setting == Setting.MANY_NEW && store == Store.REDIS) {
+        } else if (scenario == Scenario.MANY_NEW && store == Store.REDIS) {
             goal = 1;
         } else {
             return;
         }
         goals.addLowerBound(
-                setting.label + ", " + store.label() + ": ratio to the bare calls",
+                scenario.label + ", " + store.label() + ": ratio to the bare calls",
                 goal,
                 Trials.ratio(
                         results,
                         new Subject(store, Library.LEASE),
-                        new Subject(store, Library.baselineFor(store, setting.keys))));
+                        new Subject(store, Library.baselineFor(store, scenario.keyPattern))));
     }
 }

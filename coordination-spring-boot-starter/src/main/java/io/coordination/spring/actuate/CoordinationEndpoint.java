@@ -88,7 +88,7 @@ public final class CoordinationEndpoint {
     public CoordinationReport report(
             @org.springframework.lang.Nullable @Nullable String name,
             @org.springframework.lang.Nullable @Nullable Integer limit) {
-        int maxRows = rows(limit);
+        int maxRows = validateLimit(limit);
         List<LockStatus> statuses = locks.locks();
         LockTotals totals = LockTotals.of(statuses);
         return new CoordinationReport(
@@ -112,7 +112,7 @@ public final class CoordinationEndpoint {
     }
 
     /** Validates the {@code limit} parameter of a request and returns the maximum number of rows. */
-    static int rows(@Nullable Integer limit) {
+    static int validateLimit(@Nullable Integer limit) {
         int maxRows = limit == null ? DEFAULT_LIMIT : limit;
         if (maxRows < 1 || maxRows > MAX_LIMIT) {
             String reason = "limit must be from 1 to " + MAX_LIMIT + ", but was " + maxRows + ".";

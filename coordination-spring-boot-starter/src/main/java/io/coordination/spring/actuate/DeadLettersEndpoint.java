@@ -69,8 +69,8 @@ public final class DeadLettersEndpoint {
     public StoredLetters list(
             @org.springframework.lang.Nullable @Nullable String subscriber,
             @org.springframework.lang.Nullable @Nullable Integer limit) {
-        int maximum = CoordinationEndpoint.rows(limit);
-        return durableActions == null ? new StoredLetters(null, NOT_DURABLE) : durableActions.list(subscriber, maximum);
+        int maxRows = CoordinationEndpoint.validateLimit(limit);
+        return durableActions == null ? new StoredLetters(null, NOT_DURABLE) : durableActions.list(subscriber, maxRows);
     }
 
     /**

@@ -26,7 +26,7 @@ public final class DurableActions {
 
     static final String REDELIVER_AUDIT_TYPE = "DEAD_LETTERS_GIVEN_AGAIN";
 
-    private static final int MAX_LETTERS = 1_000;
+    private static final int MAX_DEAD_LETTERS = 1_000;
     private static final String DISCARD_AUDIT_TYPE = "DEAD_LETTERS_DISCARDED";
     private static final String RETIRE_AUDIT_TYPE = "LISTENER_RETIRED";
 
@@ -75,14 +75,14 @@ public final class DurableActions {
 
     /** @param id the id of a dead letter or of its message; null for all dead letters of the listener */
     public Result redeliver(String listener, @Nullable String id, Operator operator) {
-        LetterAction action = new LetterAction(listener, id, listeners::redeliver, "redelivered");
+        DeadLetterAction action = new DeadLetterAction(listener, id, listeners::redeliver, "redelivered");
         String outcome = action.run(operator, REDELIVER_AUDIT_TYPE, "given");
         return new Result(action.count.get(), outcome);
     }
 
     /** @param id the id of a dead letter or of its message; null for all dead letters of the listener */
     public Result discard(String listener, @Nullable String id, Operator operator) {
-        LetterAction action = new LetterAction(listener, id, listeners::discard, "discarded");
+        DeadLetterAction action = new DeadLetterAction(listener, id, listeners::discard, "discarded");
         String outcome = action.run(operator, DISCARD_AUDIT_TYPE, "discarded");
         return new Result(action.count.get(), outcome);
     }
@@ -106,7 +106,7 @@ public final class DurableActions {
     }
 
     /** Redelivers or discards the stored dead letters of one listener. */
-    private final class LetterAction {
+    private final class DeadLetterAction {
 
         private final String listener;
         private final @Nullable String id;
@@ -116,7 +116,7 @@ public final class DurableActions {
         private @Nullable String problem;
 
         /** @param change receives the id of a dead letter, and returns false if that dead letter no longer exists */
-        LetterAction(String listener, @Nullable String id, Predicate<String> change, String verb) {
+        DeadLetterAction(String listener, @Nullable String id, Predicate<String> change, String verb) {
             this.listener = listener;
             this.id = id;
             this.change = change;
@@ -133,7 +133,7 @@ public final class DurableActions {
                 if (id == null) {
                     changeAll();
                 } else {
-                    listeners.deadLetters(listener, MAX_LETTERS).stream()
+                    listeners.deadLetters(listener, MAX_DEAD_LETTERS).stream()
                             .filter(letter -> letter.id().equals(id)
                                     || letter.message().toString().equals(id))
                             .forEach(this::change);
@@ -171,7 +171,7 @@ public final class DurableActions {
             int countBefore;
             do {
                 countBefore = count.get();
-                batch = listeners.deadLetters(listener, MAX_LETTERS);
+                batch = listeners.deadLetters(listener, MAX_DEAD_LETTERS);
                 for (StoredDeadLetter letter : batch) {
                     // A retired listener has no count, but it cannot receive new dead letters either
                     Long remaining = remainingByTopic.computeIfPresent(
@@ -180,7 +180,7 @@ public final class DurableActions {
                         change(letter);
                     }
                 }
-            } while (batch.size() == MAX_LETTERS && count.get() > countBefore);
+            } while (batch.size() == MAX_DEAD_LETTERS && count.get() > countBefore);
         }
 
         private void change(StoredDeadLetter letter) {

@@ -58,7 +58,7 @@ public final class LockReleaseEndpoint {
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
     public Released release(
             String name, @org.springframework.lang.Nullable @Nullable String key, SecurityContext security) {
-        Resource resource = resource(name, key);
+        Resource resource = parseResource(name, key);
         LeaseLoss loss = locks.revoke(resource).orElse(null);
         if (loss == null) {
             return new Released(false, resource.name(), resource.key(), null, null, describeHolder(resource));
@@ -82,7 +82,7 @@ public final class LockReleaseEndpoint {
         return new Released(true, resource.name(), resource.key(), HolderRow.of(loss.holder()), token, outcome);
     }
 
-    private static Resource resource(String name, @Nullable String key) {
+    private static Resource parseResource(String name, @Nullable String key) {
         try {
             return key == null ? Resource.named(name) : Resource.of(name, key);
         } catch (IllegalArgumentException e) {

@@ -21,7 +21,7 @@ public final class OperationTotals implements OperationObserver {
     private final LongAdder stalls = new LongAdder();
 
     @Override
-    public void rejected(String name, OperationRejectedException refusal) {
+    public void rejected(String name, OperationRejectedException rejection) {
         rejected.increment();
     }
 

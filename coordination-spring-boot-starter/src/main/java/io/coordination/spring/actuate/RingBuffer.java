@@ -21,8 +21,8 @@ public final class RingBuffer<T> {
     }
 
     public void add(T value) {
-        long number = next.getAndIncrement();
-        slots.set(slot(number), new Entry<>(number, value));
+        long sequence = next.getAndIncrement();
+        slots.set(slot(sequence), new Entry<>(sequence, value));
     }
 
     long addedCount() {
@@ -33,18 +33,18 @@ public final class RingBuffer<T> {
         long end = next.get();
         long begin = Math.max(0, end - slots.length());
         List<T> values = new ArrayList<>((int) (end - begin));
-        for (long number = end - 1; number >= begin; number--) {
-            Entry<T> entry = slots.get(slot(number));
+        for (long sequence = end - 1; sequence >= begin; sequence--) {
+            Entry<T> entry = slots.get(slot(sequence));
             // During concurrent adds, a slot may not have been written yet, or may already have been overwritten
-            if (entry != null && entry.number() == number) {
+            if (entry != null && entry.number() == sequence) {
                 values.add(entry.value());
             }
         }
         return values;
     }
 
-    private int slot(long number) {
-        return (int) (number % slots.length());
+    private int slot(long sequence) {
+        return (int) (sequence % slots.length());
     }
 
     private record Entry<T>(long number, T value) {}

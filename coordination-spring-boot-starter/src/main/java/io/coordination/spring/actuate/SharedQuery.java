@@ -59,10 +59,10 @@ final class SharedQuery<T> {
 
     /** Returns the latest reading. Blocks for at most 2 s. */
     Reading<T> read() {
-        return runningQuery().join() ? latest : latest.withProblem(ReportText.timedOut(source, TIMEOUT));
+        return startOrJoinQuery().join() ? latest : latest.withProblem(ReportText.timedOut(source, TIMEOUT));
     }
 
-    private CompletableFuture<Boolean> runningQuery() {
+    private CompletableFuture<Boolean> startOrJoinQuery() {
         CompletableFuture<Boolean> completedInTime = new CompletableFuture<>();
         synchronized (this) {
             if (running != null) {

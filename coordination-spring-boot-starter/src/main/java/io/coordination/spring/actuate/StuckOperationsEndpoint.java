@@ -67,7 +67,7 @@ public final class StuckOperationsEndpoint {
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
     public StuckOperations list(@org.springframework.lang.Nullable @Nullable Integer limit) {
-        int maxRows = CoordinationEndpoint.rows(limit);
+        int maxRows = CoordinationEndpoint.validateLimit(limit);
         if (!operations.isInUse()) {
             return new StuckOperations(null, NOT_IN_USE);
         }

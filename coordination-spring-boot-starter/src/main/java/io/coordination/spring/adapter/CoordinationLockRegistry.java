@@ -73,18 +73,18 @@ public class CoordinationLockRegistry
 
     private record DistributedLockAdapter(TimedLock delegate) implements TimedLock, DistributedLock {
         @Override
-        public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
-            return delegate.enter(wait, ttl);
+        public boolean tryAcquire(Duration timeout, @Nullable Duration ttl) throws InterruptedException {
+            return delegate.tryAcquire(timeout, ttl);
         }
 
         @Override
         public void lock(Duration ttl) {
-            enterUninterruptibly(ttl);
+            acquireUninterruptibly(ttl);
         }
 
         @Override
-        public boolean tryLock(Duration wait, Duration ttl) throws InterruptedException {
-            return enter(wait, ttl);
+        public boolean tryLock(Duration timeout, Duration ttl) throws InterruptedException {
+            return tryAcquire(timeout, ttl);
         }
 
         @Override

@@ -95,7 +95,7 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     /** {@return the lease that the calling thread holds for the given key} The lease provides the fencing token. */
     public Optional<Lease> lease(Object key) {
         return Optional.ofNullable(heldLeases.get(new Owner(resource(key), Thread.currentThread())))
-                .filter(found -> !found.isReentryRejected)
+                .filter(held -> !held.isReentryRejected)
                 .map(HeldLease::lease);
     }
 
@@ -155,20 +155,21 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
      * Acquires or reenters the lock. If the time to live has expired, a reentering thread reacquires the lock. If the
      * lease was lost for any other reason, the reentry is rejected.
      */
-    private boolean enter(Resource resource, Duration wait, @Nullable Duration ttl) throws InterruptedException {
+    private boolean tryAcquire(Resource resource, Duration timeout, @Nullable Duration ttl)
+            throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
         Owner owner = new Owner(resource, Thread.currentThread());
         HeldLease current = heldLeases.get(owner);
         if (current == null || current.isReentryRejected) {
-            return acquire(owner, wait, ttl, 1);
+            return acquire(owner, timeout, ttl, 1);
         }
         try {
             current.lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
         } catch (LeaseLostException lost) {
             boolean isReacquired = lost.loss().reason() == LeaseLoss.Reason.MAXIMUM_HOLD
-                    && acquire(owner, wait, ttl, current.holdCount + 1);
+                    && acquire(owner, timeout, ttl, current.holdCount + 1);
             if (!isReacquired) {
                 heldLeases.put(owner, new HeldLease(current.lease, current.holdCount, true));
             }
@@ -178,15 +179,15 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         return true;
     }
 
-    private boolean acquire(Owner owner, Duration wait, @Nullable Duration ttl, int holdCount)
+    private boolean acquire(Owner owner, Duration timeout, @Nullable Duration ttl, int holdCount)
             throws InterruptedException {
         LockOptions options = locks.get()
                 .optionsFor(owner.resource)
-                .withWaitAtMost(clamp(wait))
+                .withWaitAtMost(clamp(timeout))
                 .withMaximumHold(maximumHold(owner.resource, ttl))
                 .withRenew(true);
         // A call without a timeout cannot return false, so a deadlock must be reported as an exception
-        Optional<Lease> lease = wait.equals(LockOptions.LONGEST)
+        Optional<Lease> lease = timeout.equals(LockOptions.LONGEST)
                 ? Optional.of(locks.get().acquire(owner.resource, options))
                 : locks.get().tryAcquire(owner.resource, options);
         lease.ifPresent(acquired -> heldLeases.put(owner, new HeldLease(acquired, holdCount, false)));
@@ -220,18 +221,18 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     }
 
     private HeldLease requireHeldLease(Owner owner) {
-        HeldLease found = heldLeases.get(owner);
-        if (found == null) {
+        HeldLease held = heldLeases.get(owner);
+        if (held == null) {
             throw new IllegalMonitorStateException(
                     "This thread does not own the lock " + owner.resource + ". Use the thread that acquired it.");
         }
-        return found;
+        return held;
     }
 
     private record LeasedLock(LeaseLockRegistry registry, Resource resource) implements TimedLock {
         @Override
-        public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
-            return registry.enter(resource, wait, ttl);
+        public boolean tryAcquire(Duration timeout, @Nullable Duration ttl) throws InterruptedException {
+            return registry.tryAcquire(resource, timeout, ttl);
         }
 
         @Override

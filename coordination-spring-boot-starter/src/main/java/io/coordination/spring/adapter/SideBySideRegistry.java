@@ -83,24 +83,24 @@ final class SideBySideRegistry extends LeaseLockRegistry {
      * A pair of locks that are acquired and released together. The lease has no time to live, because the previous
      * registry may renew its lock automatically.
      */
-    private record CompositeLock(TimedLock lease, Lock previous) implements TimedLock {
+    private record CompositeLock(TimedLock leaseLock, Lock previous) implements TimedLock {
         @Override
-        public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
+        public boolean tryAcquire(Duration timeout, @Nullable Duration ttl) throws InterruptedException {
             long start = System.nanoTime();
-            if (!lease.enter(wait, LockOptions.LONGEST)) {
+            if (!leaseLock.tryAcquire(timeout, LockOptions.LONGEST)) {
                 return false;
             }
             boolean hasBothLocks = false;
             try {
-                Duration remaining = Duration.ofMillis(
-                        Math.max(0, wait.minusNanos(System.nanoTime() - start).toMillis()));
+                Duration remaining = Duration.ofMillis(Math.max(
+                        0, timeout.minusNanos(System.nanoTime() - start).toMillis()));
                 hasBothLocks = ttl != null && previous instanceof DistributedLock timed
                         ? timed.tryLock(remaining, ttl)
                         : previous.tryLock(remaining.toMillis(), TimeUnit.MILLISECONDS);
                 return hasBothLocks;
             } finally {
                 if (!hasBothLocks) {
-                    lease.unlock();
+                    leaseLock.unlock();
                 }
             }
         }
@@ -108,7 +108,7 @@ final class SideBySideRegistry extends LeaseLockRegistry {
         /** Uses only the lease, because the hash code of a Redis lock changes when it is locked. */
         @Override
         public int hashCode() {
-            return lease.hashCode();
+            return leaseLock.hashCode();
         }
 
         @Override
@@ -116,7 +116,7 @@ final class SideBySideRegistry extends LeaseLockRegistry {
             try {
                 previous.unlock();
             } finally {
-                lease.unlock();
+                leaseLock.unlock();
             }
         }
     }

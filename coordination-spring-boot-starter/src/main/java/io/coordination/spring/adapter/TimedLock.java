@@ -15,30 +15,30 @@ interface TimedLock extends Lock {
      *
      * @param ttl the time to live, or null for the registry's default
      */
-    boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException;
+    boolean tryAcquire(Duration timeout, @Nullable Duration ttl) throws InterruptedException;
 
-    default void enterUninterruptibly(@Nullable Duration ttl) {
-        requireEntered(Uninterruptible.get(() -> enter(LockOptions.LONGEST, ttl)));
+    default void acquireUninterruptibly(@Nullable Duration ttl) {
+        requireAcquired(Uninterruptible.get(() -> tryAcquire(LockOptions.LONGEST, ttl)));
     }
 
     @Override
     default void lock() {
-        enterUninterruptibly(null);
+        acquireUninterruptibly(null);
     }
 
     @Override
     default void lockInterruptibly() throws InterruptedException {
-        requireEntered(enter(LockOptions.LONGEST, null));
+        requireAcquired(tryAcquire(LockOptions.LONGEST, null));
     }
 
     @Override
     default boolean tryLock() {
-        return Uninterruptible.get(() -> enter(Duration.ZERO, null));
+        return Uninterruptible.get(() -> tryAcquire(Duration.ZERO, null));
     }
 
     @Override
-    default boolean tryLock(long wait, TimeUnit unit) throws InterruptedException {
-        return enter(Duration.ofNanos(unit.toNanos(wait)), null);
+    default boolean tryLock(long timeout, TimeUnit unit) throws InterruptedException {
+        return tryAcquire(Duration.ofNanos(unit.toNanos(timeout)), null);
     }
 
     @Override
@@ -47,8 +47,8 @@ interface TimedLock extends Lock {
                 "Distributed locks do not support conditions. Publish a message instead.");
     }
 
-    private void requireEntered(boolean isEntered) {
-        if (!isEntered) {
+    private void requireAcquired(boolean acquired) {
+        if (!acquired) {
             throw new ConcurrentModificationException("This thread has lost the lock " + this
                     + " and cannot reenter it. Check what it has written in the meantime.");
         }

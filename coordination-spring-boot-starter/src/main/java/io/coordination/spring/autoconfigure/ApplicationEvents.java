@@ -72,8 +72,8 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
 
     @Override
     public void rolledBack(RollbackReport report) {
-        boolean isPublished = abandonedRollbacks.remove(report.id());
-        if (!isPublished && (report.timedOut() || report.failure() != null)) {
+        boolean isAlreadyPublished = abandonedRollbacks.remove(report.id());
+        if (!isAlreadyPublished && (report.timedOut() || report.failure() != null)) {
             executor.execute(() -> publish(new RollbackFailed(report)));
         }
     }

@@ -54,8 +54,8 @@ public final class CoordinationElectionAutoConfiguration {
     /** Returns the system load as a percentage of all processors, or -1 if it is unknown. */
     private static int systemLoad() {
         OperatingSystemMXBean operatingSystem = ManagementFactory.getOperatingSystemMXBean();
-        double systemLoad = operatingSystem.getSystemLoadAverage();
-        return systemLoad < 0 ? -1 : (int) (100 * systemLoad / operatingSystem.getAvailableProcessors());
+        double loadAverage = operatingSystem.getSystemLoadAverage();
+        return loadAverage < 0 ? -1 : (int) (100 * loadAverage / operatingSystem.getAvailableProcessors());
     }
 
     @Bean

@@ -43,8 +43,8 @@ public final class CoordinationWebSocketAutoConfiguration {
             public Object postProcessAfterInitialization(Object bean, String name) {
                 return name.equals(USER_REGISTRY_BEAN_NAME)
                                 && bean instanceof SimpUserRegistry users
-                                && bean instanceof SmartApplicationListener events
-                        ? new SpanningUserRegistry(users, events)
+                                && bean instanceof SmartApplicationListener listener
+                        ? new SpanningUserRegistry(users, listener)
                         : bean;
             }
         };

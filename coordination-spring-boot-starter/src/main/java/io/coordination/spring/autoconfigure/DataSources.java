@@ -179,18 +179,17 @@ final class DataSources {
 
     /** Returns the application's data source if it differs from the lock data source, otherwise null. */
     private @Nullable DataSource applicationDataSource() {
-        DataSource applicationDataSource =
-                beans.getBeanProvider(DataSource.class).getIfUnique();
-        return applicationDataSource == lockDataSource() ? null : applicationDataSource;
+        DataSource dataSource = beans.getBeanProvider(DataSource.class).getIfUnique();
+        return dataSource == lockDataSource() ? null : dataSource;
     }
 
     /**
      * Creates a table, and only logs a failure: the application may be allowed to create tables only in the lock
      * database, and may not need the table in the given data source.
      */
-    private void tryCreateTable(Table table, DataSource applicationDataSource) {
+    private void tryCreateTable(Table table, DataSource dataSource) {
         try {
-            runInitializer(tableInitializer(table, applicationDataSource), table.name(jdbc));
+            runInitializer(tableInitializer(table, dataSource), table.name(jdbc));
         } catch (InvalidConfigurationPropertyValueException unsupported) {
             throw unsupported;
         } catch (RuntimeException e) {

@@ -95,16 +95,16 @@ final class EnvironmentVariables {
             hidden.add(section.prefix());
             findPropertiesUnder(section.prefix(), filtered)
                     .filter(EnvironmentVariables::isExplicit)
-                    .forEach(candidate -> add(candidate, added));
+                    .forEach(variable -> add(variable, added));
             findPropertiesUnder(section.prefix(), filtered)
                     .filter(variable -> !isExplicit(variable))
                     .map(variable -> parse(section, variable))
                     .filter(Objects::nonNull)
                     // Sort short names first: the first variable of an entry determines its key, and releases 0.1 and
                     // 0.2 read only single-word names
-                    .sorted(Comparator.comparing((ParsedVariable candidate) ->
-                                    candidate.words().size())
-                            .thenComparing(candidate -> nameOf(candidate.variable())))
+                    .sorted(Comparator.comparing(
+                                    (ParsedVariable parsed) -> parsed.words().size())
+                            .thenComparing(parsed -> nameOf(parsed.variable())))
                     .forEach(parsed -> add(section, parsed, added));
         }
         return new VariableSource(variables, hidden, added);
@@ -216,7 +216,7 @@ final class EnvironmentVariables {
     private void reject(ConfigurationProperty variable, String reason) {
         String name = nameOf(variable);
         if (explicitProperties.stream()
-                .noneMatch(candidate -> candidate.getValue().toString().contains("${" + name))) {
+                .noneMatch(property -> property.getValue().toString().contains("${" + name))) {
             problems.put(variable.getName(), "The environment variable " + name + " " + reason);
         }
     }

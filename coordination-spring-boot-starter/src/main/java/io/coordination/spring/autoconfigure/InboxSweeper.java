@@ -30,12 +30,12 @@ final class InboxSweeper {
      * The interval at which newly used inbox rows are recorded for later cleanup. If a process is killed before it has
      * recorded a row, that row is never deleted.
      */
-    private static final long RECORD_INTERVAL = Duration.ofSeconds(5).toNanos();
+    private static final long RECORD_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** After an outage of all instances, this delay gives the other instances time to restart and renew their rows. */
-    private static final long FIRST_SWEEP_DELAY = Duration.ofMinutes(5).toNanos();
+    private static final long FIRST_SWEEP_DELAY_NANOS = Duration.ofMinutes(5).toNanos();
 
-    private static final long HOUR = Duration.ofHours(1).toNanos();
+    private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
     private static final long CLOSE_TIMEOUT_SECONDS = 2;
 
     private final SingletonSupplier<List<InboxCleanup>> cleanups;
@@ -70,11 +70,11 @@ final class InboxSweeper {
     /**
      * Starts the sweeper.
      *
-     * @param listeners the number of listeners on this instance that use an inbox
+     * @param listenerCount the number of listeners on this instance that use an inbox
      */
-    void start(int listeners) {
-        hasListeners = listeners > 0;
-        nextSweepAt = time.nanos() + FIRST_SWEEP_DELAY;
+    void start(int listenerCount) {
+        hasListeners = listenerCount > 0;
+        nextSweepAt = time.nanos() + FIRST_SWEEP_DELAY_NANOS;
         alarm.ringNoLaterThan(hasListeners ? time.nanos() : nextSweepAt);
     }
 
@@ -94,9 +94,10 @@ final class InboxSweeper {
         tryForEachCleanup(InboxCleanup::recordNewRows, Level.DEBUG);
         if (time.nanos() - nextSweepAt >= 0) {
             tryForEachCleanup(cleanup -> cleanup.sweep(outbox.get()), hasListeners ? Level.WARN : Level.DEBUG);
-            nextSweepAt = time.nanos() + HOUR / 2 + ThreadLocalRandom.current().nextLong(HOUR);
+            nextSweepAt =
+                    time.nanos() + HOUR_NANOS / 2 + ThreadLocalRandom.current().nextLong(HOUR_NANOS);
         }
-        alarm.ringNoLaterThan(hasListeners ? time.nanos() + RECORD_INTERVAL : nextSweepAt);
+        alarm.ringNoLaterThan(hasListeners ? time.nanos() + RECORD_INTERVAL_NANOS : nextSweepAt);
     }
 
     private boolean tryForEachCleanup(Consumer<InboxCleanup> step, Level failureLevel) {

@@ -43,8 +43,8 @@ public final class JdbcFencingAutoConfiguration {
 
         @Override
         public Object postProcessAfterInitialization(Object bean, String beanName) {
-            if (bean instanceof ConfigurableTransactionManager transactions) {
-                transactions.addListener(listener);
+            if (bean instanceof ConfigurableTransactionManager transactionManager) {
+                transactionManager.addListener(listener);
             }
             return bean;
         }

@@ -157,12 +157,12 @@ public final class JobsAutoConfiguration {
         @Lazy
         @ConditionalOnMissingBean
         JobStore coordinationJobStore(DataSources databases, LockConnections connections) {
-            TableInitializer table = databases.createJobTable();
+            TableInitializer initializer = databases.createJobTable();
             JdbcJobStore store = new JdbcJobStore(
                     connections.statements(),
                     new JobTable(databases.jdbc.jobTable(), databases.application),
                     DataSources.DATABASE_TIMEOUT);
-            return new FallbackJobStore(store, table::isPending, TIME_SOURCE);
+            return new FallbackJobStore(store, initializer::isPending, TIME_SOURCE);
         }
     }
 

@@ -28,7 +28,7 @@ final class LeadershipEvents {
     private static final long MAX_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final String group;
-    private final long overtakeAfterNanos;
+    private final long outOfOrderDelayNanos;
     private final ApplicationEventPublisher publisher;
 
     /**
@@ -44,14 +44,14 @@ final class LeadershipEvents {
 
     LeadershipEvents(String group, Duration stopWithin, ApplicationEventPublisher publisher) {
         this.group = group;
-        this.overtakeAfterNanos = Math.max(MIN_DELAY_NANOS, Math.min(MAX_DELAY_NANOS, stopWithin.toNanos() / 2));
+        this.outOfOrderDelayNanos = Math.max(MIN_DELAY_NANOS, Math.min(MAX_DELAY_NANOS, stopWithin.toNanos() / 2));
         this.publisher = publisher;
     }
 
     /** Registers two listeners, which the coordinator calls independently of each other. */
     void registerListeners(InstanceCoordinator coordinator) {
         coordinator.watch(new InOrderListener());
-        coordinator.watch(new OvertakingListener());
+        coordinator.watch(new OutOfOrderListener());
     }
 
     private final class InOrderListener implements LeadershipListener {
@@ -85,7 +85,7 @@ final class LeadershipEvents {
         }
     }
 
-    private final class OvertakingListener implements LeadershipListener {
+    private final class OutOfOrderListener implements LeadershipListener {
 
         @Override
         public void revoked(Leadership leadership) {
@@ -105,7 +105,7 @@ final class LeadershipEvents {
         }
 
         private boolean awaitInOrderRevocation(long term) throws InterruptedException {
-            long remainingNanos = overtakeAfterNanos;
+            long remainingNanos = outOfOrderDelayNanos;
             while (lastRevokedTerm < term && remainingNanos > 0) {
                 remainingNanos = revocationReached.awaitNanos(remainingNanos);
             }

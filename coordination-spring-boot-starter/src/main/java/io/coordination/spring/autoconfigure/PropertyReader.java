@@ -237,13 +237,15 @@ final class PropertyReader extends AbstractBindHandler {
 
     private void reportUnbound(ConfigurationProperty property) {
         ConfigurationPropertyName name = property.getName();
-        String nearest = PropertyNames.closestMatch(name);
+        String closestMatch = PropertyNames.closestMatch(name);
         ConfigurationPropertySource source = property.getSource();
         if (source == null || STRICT_SOURCES.apply(source)) {
-            addProblem(name, property, "There is no such property. Did you mean " + nearest + "?");
-        } else if (PropertyNames.isMisspelled(name, nearest)) {
+            addProblem(name, property, "There is no such property. Did you mean " + closestMatch + "?");
+        } else if (PropertyNames.isMisspelled(name, closestMatch)) {
             log.warn(
-                    "{} is ignored because there is no such property. Did you mean {}?", property.getOrigin(), nearest);
+                    "{} is ignored because there is no such property. Did you mean {}?",
+                    property.getOrigin(),
+                    closestMatch);
         }
     }
 

@@ -28,7 +28,7 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
         this.dataSources = dataSources;
     }
 
-    private SharedStateStore resolvedStore() {
+    private SharedStateStore resolveStore() {
         SharedStateStore store = resolvedStore;
         if (store == null) {
             DataSource database = dataSources.findStateDataSource();
@@ -56,26 +56,26 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
 
     @Override
     public @Nullable StoredState load(String machine, String key) throws Exception {
-        return resolvedStore().load(machine, key);
+        return resolveStore().load(machine, key);
     }
 
     @Override
     public boolean replace(String machine, String key, String expected, StoredState next) throws Exception {
-        return resolvedStore().replace(machine, key, expected, next);
+        return resolveStore().replace(machine, key, expected, next);
     }
 
     @Override
     public boolean isInTransaction() {
-        return resolvedStore().isInTransaction();
+        return resolveStore().isInTransaction();
     }
 
     @Override
     public void afterTransaction(Consumer<Boolean> callback) {
-        resolvedStore().afterTransaction(callback);
+        resolveStore().afterTransaction(callback);
     }
 
     @Override
     public SharedStateStore outsideOfTransactions() {
-        return resolvedStore().outsideOfTransactions();
+        return resolveStore().outsideOfTransactions();
     }
 }

@@ -32,13 +32,13 @@ enum DriverTransactionStatus {
     private final List<String> getters;
 
     @SuppressWarnings("ImmutableEnumChecker") // stateless
-    private final Predicate<Object> begunPredicate;
+    private final Predicate<Object> isInTransaction;
 
-    DriverTransactionStatus(String type, List<String> getters, Predicate<Object> begunPredicate) {
+    DriverTransactionStatus(String type, List<String> getters, Predicate<Object> isInTransaction) {
         ClassLoader loader = DriverTransactionStatus.class.getClassLoader();
         this.type = ClassUtils.isPresent(type, loader) ? ClassUtils.resolveClassName(type, loader) : null;
         this.getters = getters;
-        this.begunPredicate = begunPredicate;
+        this.isInTransaction = isInTransaction;
     }
 
     /**
@@ -59,7 +59,7 @@ enum DriverTransactionStatus {
             for (String getter : getters) {
                 value = value.getClass().getMethod(getter).invoke(value);
             }
-            return begunPredicate.test(value);
+            return isInTransaction.test(value);
         } catch (ReflectiveOperationException | RuntimeException incompatibleVersion) {
             log.debug(
                     "Cannot determine from the {} driver whether its transaction has begun", this, incompatibleVersion);

@@ -111,8 +111,8 @@ final class HibernateSessionRefresher {
             return;
         }
         connections.withConnection(session, connection -> {
-            try (EntityRowComparator rows = new EntityRowComparator(session, connection, entities.size())) {
-                selection.groupByType().forEach(sameTypeEntities -> compare(rows, sameTypeEntities, lease));
+            try (EntityRowComparator comparator = new EntityRowComparator(session, connection, entities.size())) {
+                selection.groupByType().forEach(sameTypeEntities -> compare(comparator, sameTypeEntities, lease));
             }
             entities.forEach(LoadedEntity::update);
             // Update collections last, because sets depend on the hash codes of their elements
@@ -123,12 +123,12 @@ final class HibernateSessionRefresher {
         entities.stream()
                 .flatMap(entity -> isOutermost ? entity.describePendingChanges() : entity.describeConflictingChanges())
                 .findFirst()
-                .ifPresent(changed -> warnings.report(StaleRead.CHANGED, lease, changed));
+                .ifPresent(description -> warnings.report(StaleRead.CHANGED, lease, description));
     }
 
-    private void compare(EntityRowComparator rows, List<LoadedEntity> sameTypeEntities, Lease lease) {
+    private void compare(EntityRowComparator comparator, List<LoadedEntity> sameTypeEntities, Lease lease) {
         try {
-            rows.compare(sameTypeEntities);
+            comparator.compare(sameTypeEntities);
         } catch (JDBCException failure) {
             throw failure;
         } catch (RuntimeException mappingFailure) {

@@ -57,7 +57,7 @@ final class LoadedCollection {
         return isChanged;
     }
 
-    boolean isOwnerChanged() {
+    boolean isChangedOnOwningSide() {
         return isChanged && !persister.isInverse();
     }
 

@@ -73,7 +73,8 @@ final class LoadedEntity {
         });
         // The version also protects the collections that the entity owns, so reloading it would hide a conflict on them
         this.isChanged = IntStream.range(0, types.length).anyMatch(i -> isUpdatable(i) && isDifferentFromLoaded(i))
-                || (persister().isVersioned() && collections.stream().anyMatch(LoadedCollection::isOwnerChanged));
+                || (persister().isVersioned()
+                        && collections.stream().anyMatch(LoadedCollection::isChangedOnOwningSide));
     }
 
     /**

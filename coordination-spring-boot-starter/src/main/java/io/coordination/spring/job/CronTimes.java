@@ -61,9 +61,9 @@ public final class CronTimes {
 
     private static @Nullable Instant nextByTimeOfDay(CronExpression cron, ZoneId zone, Instant after) {
         LocalDateTime local = LocalDateTime.ofInstant(after, zone);
-        ZoneOffsetTransition repeated = zone.getRules().getTransition(local);
-        if (repeated != null && !after.isBefore(repeated.getInstant())) {
-            local = repeated.getDateTimeBefore().minusSeconds(1);
+        ZoneOffsetTransition overlap = zone.getRules().getTransition(local);
+        if (overlap != null && !after.isBefore(overlap.getInstant())) {
+            local = overlap.getDateTimeBefore().minusSeconds(1);
         }
         LocalDateTime next = cron.next(local);
         if (next == null) {

@@ -72,9 +72,9 @@ public final class FallbackJobStore implements JobStore {
             throw missing;
         }
         nextCheckAt = time.nanos() + CHECK_INTERVAL;
-        String text = LocalJobStore.NOT_SHARED_WARNING + " " + missing.getMessage();
-        if (warning.getAndSet(text) == null) {
-            log.warn(text);
+        String message = LocalJobStore.NOT_SHARED_WARNING + " " + missing.getMessage();
+        if (warning.getAndSet(message) == null) {
+            log.warn(message);
         }
     }
 

@@ -28,7 +28,7 @@ public final class ScheduledCall {
     /** The invocation attribute that holds the call. */
     private static final String ATTRIBUTE = ScheduledCall.class.getName();
 
-    private static final int MAXIMUM_CAUSES = 20;
+    private static final int MAX_CAUSE_DEPTH = 20;
     private static final Set<LeaseLoss.Reason> LEASE_EXPIRY_REASONS =
             Set.of(LeaseLoss.Reason.EXPIRED, LeaseLoss.Reason.TAKEN);
 
@@ -48,7 +48,7 @@ public final class ScheduledCall {
     private boolean isWorkDone;
     private @Nullable JobTick tick;
     private @Nullable JobCallResult skipReason;
-    private JobCallResult ending = NotRun.NOT_REACHED;
+    private JobCallResult result = NotRun.NOT_REACHED;
 
     ScheduledCall(ScheduledMethod method, String lock, Firing firing, JobRegistry registry) {
         this.method = method;
@@ -95,16 +95,16 @@ public final class ScheduledCall {
      * Claims the tick (the scheduled execution) on the first attempt, blocking until the claim is decided. Returns null
      * if the call must be skipped.
      */
-    public @Nullable JobTick begin(HoldLimits hold) {
-        JobTick claimed = claim(hold);
+    public @Nullable JobTick begin(HoldLimits holdLimits) {
+        JobTick claimedTick = claim(holdLimits);
         if (!isReactive) {
-            registry.setCurrentTick(claimed);
+            registry.setCurrentTick(claimedTick);
         }
-        return claimed;
+        return claimedTick;
     }
 
     /** A subscription may be canceled before or during the claim. In that case, the firing ends after the claim. */
-    private @Nullable JobTick claim(HoldLimits hold) {
+    private @Nullable JobTick claim(HoldLimits holdLimits) {
         synchronized (this) {
             if (claimAttempted || referenceCount == 0) {
                 return tick;
@@ -112,12 +112,12 @@ public final class ScheduledCall {
             referenceCount++;
         }
         try {
-            JobTick claimed = firing.begin(hold);
+            JobTick claimedTick = firing.begin(holdLimits);
             synchronized (this) {
                 claimAttempted = true;
-                tick = claimed;
+                tick = claimedTick;
             }
-            return claimed;
+            return claimedTick;
         } finally {
             release();
         }
@@ -126,9 +126,9 @@ public final class ScheduledCall {
     /**
      * Binds a tick to the calling thread, for use by a coroutine. Returns an action that restores the previous tick.
      */
-    public Runnable attach(JobTick claimed) {
+    public Runnable attach(JobTick claimedTick) {
         JobTick previous = registry.currentTick().orElse(null);
-        registry.setCurrentTick(claimed);
+        registry.setCurrentTick(claimedTick);
         return () -> registry.setCurrentTick(previous);
     }
 
@@ -168,21 +168,21 @@ public final class ScheduledCall {
     public void finish(@Nullable Throwable failure) {
         synchronized (this) {
             if (!claimAttempted) {
-                ending = NotRun.DECLINED;
+                result = NotRun.DECLINED;
             } else if (skipReason == null) {
-                ending = toEnding(failure);
-            } else if (ending instanceof NotRun) {
-                ending = skipReason;
+                result = toResult(failure);
+            } else if (result instanceof NotRun) {
+                result = skipReason;
             }
         }
         release();
     }
 
-    private JobCallResult toEnding(@Nullable Throwable thrown) {
+    private JobCallResult toResult(@Nullable Throwable thrown) {
         Throwable failure =
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         boolean hasLostLease = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAXIMUM_CAUSES)
+                .limit(MAX_CAUSE_DEPTH)
                 .anyMatch(cause -> cause instanceof LeaseLostException lost
                         && LEASE_EXPIRY_REASONS.contains(lost.loss().reason()));
         return failure != null && hasLostLease && !isWorkDone
@@ -193,8 +193,8 @@ public final class ScheduledCall {
     /** Records an exception thrown by the scheduler's call, which the ShedLock adapter does not see. */
     void recordFailure(Throwable failure) {
         synchronized (this) {
-            if (ending instanceof JobCallResult.Ran ran && ran.failure() == null) {
-                ending = new JobCallResult.Ran(failure);
+            if (result instanceof JobCallResult.Ran ran && ran.failure() == null) {
+                result = new JobCallResult.Ran(failure);
             }
         }
     }
@@ -208,14 +208,14 @@ public final class ScheduledCall {
 
     /** Returns whether this release ended the firing. */
     boolean release() {
-        JobCallResult last;
+        JobCallResult finalResult;
         synchronized (this) {
             if (--referenceCount > 0) {
                 return false;
             }
-            last = ending;
+            finalResult = result;
         }
-        Object unused = firing.end(last).thenRun(() -> outcomeStored.complete(null));
+        Object unused = firing.end(finalResult).thenRun(() -> outcomeStored.complete(null));
         return true;
     }
 

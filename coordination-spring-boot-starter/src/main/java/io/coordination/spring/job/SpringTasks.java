@@ -36,13 +36,13 @@ public final class SpringTasks {
         if (!WRAPPER_CLASS_NAMES.contains(task.getClass().getName())) {
             return null;
         }
-        if (privateField(task, "runnable") instanceof Runnable inner) {
+        if (readPrivateField(task, "runnable") instanceof Runnable inner) {
             return findScheduledMethod(inner);
         }
-        Object publisher = privateField(task, "publisher");
-        ScheduledMethod marked =
+        Object publisher = readPrivateField(task, "publisher");
+        ScheduledMethod reactiveMethod =
                 publisher == null || !HAS_REACTOR ? null : JobPublishers.findScheduledMethod(publisher);
-        return marked != null ? marked : findSuspendingFunction(task);
+        return reactiveMethod != null ? reactiveMethod : findSuspendingFunction(task);
     }
 
     /**
@@ -50,25 +50,25 @@ public final class SpringTasks {
      * task's observation context.
      */
     private static @Nullable ScheduledMethod findSuspendingFunction(Runnable task) {
-        if (!(privateField(task, "contextSupplier") instanceof Supplier<?> lambda
+        if (!(readPrivateField(task, "contextSupplier") instanceof Supplier<?> lambda
                 && lambda.get() instanceof ScheduledTaskObservationContext observationContext
                 && KotlinDetector.isKotlinType(observationContext.getMethod().getDeclaringClass()))) {
             return null;
         }
         return Arrays.stream(lambda.getClass().getDeclaredFields())
-                .flatMap(captured -> Stream.ofNullable(privateField(lambda, captured.getName())))
+                .flatMap(captured -> Stream.ofNullable(readPrivateField(lambda, captured.getName())))
                 .filter(observationContext.getMethod().getDeclaringClass()::isInstance)
                 .map(bean -> ScheduledMethod.of(bean, observationContext.getMethod()))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static @Nullable Object privateField(Object owner, String name) {
-        Field privateField = ReflectionUtils.findField(owner.getClass(), name);
-        if (privateField == null) {
+    private static @Nullable Object readPrivateField(Object owner, String name) {
+        Field field = ReflectionUtils.findField(owner.getClass(), name);
+        if (field == null) {
             return null;
         }
-        ReflectionUtils.makeAccessible(privateField);
-        return ReflectionUtils.getField(privateField, owner);
+        ReflectionUtils.makeAccessible(field);
+        return ReflectionUtils.getField(field, owner);
     }
 }

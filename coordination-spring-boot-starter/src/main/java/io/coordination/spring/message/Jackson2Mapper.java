@@ -73,8 +73,8 @@ final class Jackson2Mapper implements Mapper {
 
     private static ObjectMapper applyCodecSettings(ObjectMapper mapper) {
         // Keep a custom serializer provider if the application has set one
-        if (mapper.getSerializerProvider() instanceof DefaultSerializerProvider.Impl standard) {
-            mapper.setSerializerProvider(new Jackson2TypeIds(standard));
+        if (mapper.getSerializerProvider() instanceof DefaultSerializerProvider.Impl defaultProvider) {
+            mapper.setSerializerProvider(new Jackson2TypeIds(defaultProvider));
         }
         AnnotationIntrospector introspector =
                 AnnotationIntrospector.pair(new Jackson2Aliases(), new Jackson2Subtypes());

@@ -92,16 +92,16 @@ final class JsonValueCodec implements ValueCodec {
 
     @Override
     public String write(List<? extends @Nullable Object> values, List<Type> types) {
-        String text = text(values);
+        String text = toJson(values);
         List<@Nullable Object> copies = read(text, types);
-        if (!text.equals(text(copies)) && !fingerprint(values).equals(fingerprint(copies))) {
+        if (!text.equals(toJson(copies)) && !fingerprint(values).equals(fingerprint(copies))) {
             throw new IllegalArgumentException(
                     "The values have different properties after being read back as the types " + types + ".");
         }
         return text;
     }
 
-    private String text(List<? extends @Nullable Object> values) {
+    private String toJson(List<? extends @Nullable Object> values) {
         return new String(mapper.write(values), StandardCharsets.UTF_8);
     }
 

@@ -28,23 +28,23 @@ final class AnnotationValidator implements SmartInitializingSingleton {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     private final ConfigurableListableBeanFactory beans;
-    private final AnnotatedMethods reader;
+    private final AnnotatedMethods annotatedMethods;
     private final ConfiguredLocks configuredLocks;
     private final ListenerMethods listeners;
     private final DefaultNames defaultNames;
-    private final PermitCountValidator permits = new PermitCountValidator();
-    private final OperationGraph operations = new OperationGraph();
+    private final PermitCountValidator permitValidator = new PermitCountValidator();
+    private final OperationGraph operationGraph = new OperationGraph();
     private final List<String> annotatedBeans = new ArrayList<>();
     private final Set<String> lockNames = new TreeSet<>();
     private final List<String> problems = new ArrayList<>();
 
     AnnotationValidator(
             ConfigurableListableBeanFactory beans,
-            AnnotatedMethods reader,
+            AnnotatedMethods annotatedMethods,
             ConfiguredLocks configuredLocks,
             ListenerMethods listeners) {
         this.beans = beans;
-        this.reader = reader;
+        this.annotatedMethods = annotatedMethods;
         this.configuredLocks = configuredLocks;
         this.listeners = listeners;
         this.defaultNames = new DefaultNames(beans);
@@ -59,7 +59,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
             }
         }
         DestructionOrder.register(beans, annotatedBeans);
-        problems.addAll(operations.problems());
+        problems.addAll(operationGraph.problems());
         problems.addAll(configuredLocks.variables().findAmbiguities(lockNames));
         checkExecutors();
         if (!problems.isEmpty()) {
@@ -67,7 +67,8 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         }
         if (!lockNames.isEmpty()) {
             beans.getBeanProvider(LockNameListener.class)
-                    .forEach(listener -> lockNames.forEach(name -> listener.lockNamed(name, permits.permitsFor(name))));
+                    .forEach(listener ->
+                            lockNames.forEach(name -> listener.lockNamed(name, permitValidator.permitsFor(name))));
         }
         listeners.register();
         configuredLocks.names().keySet().stream()
@@ -81,13 +82,13 @@ final class AnnotationValidator implements SmartInitializingSingleton {
 
     /** Operations look up their executor on the first call, which is too late to report an ambiguous executor. */
     private void checkExecutors() {
-        if (operations.firstLocation() == null) {
+        if (operationGraph.firstLocation() == null) {
             return;
         }
         String[] executors = beans.getBeanNamesForType(AtomicOperationExecutor.class, true, false);
         if (executors.length > 1
                 && beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() == null) {
-            problems.add(operations.firstLocation()
+            problems.add(operationGraph.firstLocation()
                     + ": cannot determine the executor for this and all other annotated operations, because"
                     + " there are several beans: " + String.join(", ", executors) + ". Mark one of them as @Primary.");
         }
@@ -129,10 +130,10 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                 if (violation != null) {
                     methodProblems.add(violation);
                 }
-                AnnotatedMethod annotated = reader.read(method, type, methodProblems);
+                AnnotatedMethod annotated = annotatedMethods.read(method, type, methodProblems);
                 for (DeclaredLock lock : annotated.declaredLocks()) {
                     lockNames.add(lock.name());
-                    permits.check(lock.name(), lock.options().permits(), location, methodProblems);
+                    permitValidator.check(lock.name(), lock.options().permits(), location, methodProblems);
                     warnIfKeyMissing(lock, method, location);
                 }
                 defaultNames.check(annotated, method, beanName, location, methodProblems);
@@ -143,7 +144,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                     durable.bindToBean(beanName, methodProblems);
                 }
                 if (annotated.declaration() != null) {
-                    operations.add(location, annotated.declaration());
+                    operationGraph.add(location, annotated.declaration());
                 }
             }
             if (AnnotatedElementUtils.hasAnnotation(method, CausalListener.class)) {

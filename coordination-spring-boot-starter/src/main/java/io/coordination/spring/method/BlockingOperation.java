@@ -28,7 +28,7 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
         Result result;
         try {
             result = Result.of(start(Operation.of(method.name(), context -> call.proceed(context, transaction)), call));
-            if (result.failure() instanceof InterruptedException interrupted && !call.hasBegun()) {
+            if (result.failure() instanceof InterruptedException interrupted && !call.hasStarted()) {
                 throw interrupted;
             }
         } catch (InterruptedException interrupted) {
@@ -46,7 +46,7 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
     private @Nullable Object runUntilCompleted(OperationCall call) throws InterruptedException {
         OperationHandle<@Nullable Object> handle;
         try {
-            handle = start(Operation.ofAsync(method.name(), context -> stage(call, context)), call);
+            handle = start(Operation.ofAsync(method.name(), context -> invokeForStage(call, context)), call);
         } catch (InterruptedException interrupted) {
             throw call.toInterruptedException(interrupted);
         }
@@ -63,7 +63,8 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
     }
 
     @SuppressWarnings("unchecked")
-    private CompletionStage<@Nullable Object> stage(OperationCall call, OperationContext context) throws Exception {
+    private CompletionStage<@Nullable Object> invokeForStage(OperationCall call, OperationContext context)
+            throws Exception {
         Object stage = call.proceed(context, transaction);
         if (stage == null) {
             throw new IllegalStateException(method.method() + " returned null instead of a stage.");

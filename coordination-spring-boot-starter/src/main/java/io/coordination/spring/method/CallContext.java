@@ -51,11 +51,11 @@ record CallContext(
         StandardEvaluationContext sharedContext = new StandardEvaluationContext();
         sharedContext.setBeanResolver(new BeanFactoryResolver(beans));
         sharedContext.setTypeConverter(typeConverter);
-        return call -> new CallContext(
+        return invocation -> new CallContext(
                 sharedContext,
                 argumentIndexes,
-                call,
-                new TypedValue(new CallRoot(method, call.getThis(), call.getArguments())));
+                invocation,
+                new TypedValue(new CallRoot(method, invocation.getThis(), invocation.getArguments())));
     }
 
     @Override

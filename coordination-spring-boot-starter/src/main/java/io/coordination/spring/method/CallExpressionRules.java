@@ -112,7 +112,7 @@ final class CallExpressionRules {
         PropertyPath properties = new PropertyPath(resolveType(first), reads);
         for (int i = 1; i < path.getChildCount(); i++) {
             SpelNode step = path.getChild(i);
-            String missing = properties.follow(step);
+            String missing = properties.advance(step);
             if (missing != null) {
                 unresolvedMembers.add(missing);
             }

@@ -76,7 +76,7 @@ record DeclaredLock(
         // Validates the lock name
         attributes.tryCreate("", () -> Resource.named(name));
         CallExpression key = CallExpression.read("key", "lock \"" + name + "\"", annotation.key(), attributes);
-        LockSettings settings = configuredLocks.resolveSettings(name, settings(annotation, attributes));
+        LockSettings settings = configuredLocks.resolveSettings(name, readSettings(annotation, attributes));
         LockOptions options = attributes.tryCreate(
                 "the settings of coordination.locks for \"" + name + "\": ",
                 () -> settings.withDefaults(LockOptions.defaults()));
@@ -89,7 +89,7 @@ record DeclaredLock(
                 Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL));
     }
 
-    private static LockSettings settings(WithLock annotation, AnnotationAttributes attributes) {
+    private static LockSettings readSettings(WithLock annotation, AnnotationAttributes attributes) {
         LockOptions defaults = LockOptions.defaults();
         return new LockSettings(
                 attributes.readDuration("lease", annotation.lease(), defaults::withLease),

@@ -41,7 +41,10 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
      * afterwards.
      */
     static @Nullable JobMethod read(
-            LockedMethod locked, List<WithLock> annotations, AnnotationAttributes attributes, ScheduledCalls calls) {
+            LockedMethod lockedMethod,
+            List<WithLock> annotations,
+            AnnotationAttributes attributes,
+            ScheduledCalls calls) {
         Method method = attributes.method();
         MergedAnnotation<WithLock> merged = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
                         WithLock.class)
@@ -54,9 +57,9 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         }
         SchedulerLock annotation =
                 Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, SchedulerLock.class));
-        DeclaredLock lock = locked.declaredLocks().get(annotations.indexOf(merged.synthesize()));
+        DeclaredLock lock = lockedMethod.declaredLocks().get(annotations.indexOf(merged.synthesize()));
         JobSettings baseSettings = JobSettings.of(lock.options().lease())
-                .withFiresWithoutStore(locked.onStoreFailure() != OnStoreFailure.SKIP);
+                .withFiresWithoutStore(lockedMethod.onStoreFailure() != OnStoreFailure.SKIP);
         JobSettings settings = attributes.tryCreate(
                 "",
                 () -> baseSettings
@@ -73,7 +76,9 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
             return null;
         }
         // With several permits, runs are meant to overlap
-        return settings == null || lock.options().permits() > 1 ? null : new JobMethod(locked, lock, settings, calls);
+        return settings == null || lock.options().permits() > 1
+                ? null
+                : new JobMethod(lockedMethod, lock, settings, calls);
     }
 
     /** Describes the job, evaluating the key once to build its name. */

@@ -21,14 +21,14 @@ record LeaderMethod(
     @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
     MethodCall wrap(MethodCall inner) {
         return invocation -> {
-            AtomicBoolean hasBegun = new AtomicBoolean();
+            AtomicBoolean started = new AtomicBoolean();
             try {
                 return coordinator.get().<@Nullable Object, Exception>callAsLeader(group, leadership -> {
-                    hasBegun.set(true);
+                    started.set(true);
                     return inner.call(invocation);
                 });
             } catch (NotLeaderException notLeader) {
-                if (hasBegun.get() || elsewhere == Elsewhere.FAIL) {
+                if (started.get() || elsewhere == Elsewhere.FAIL) {
                     throw notLeader;
                 }
                 return returnType.skippedResult();

@@ -37,7 +37,7 @@ final class ListenerMethods {
         if (registry() == null) {
             problems.add("no messages can be delivered to it. Do not exclude CoordinationMessagesAutoConfiguration.");
         }
-        Subscriber<?> subscriber = subscriber(beanName, type, method, problems);
+        Subscriber<?> subscriber = createSubscriber(beanName, type, method, problems);
         if (subscriber == null) {
             return;
         }
@@ -74,7 +74,7 @@ final class ListenerMethods {
     }
 
     /** Returns null if the method is invalid, and adds the reasons to {@code problems}. */
-    private @Nullable Subscriber<?> subscriber(
+    private @Nullable Subscriber<?> createSubscriber(
             String beanName, Class<?> targetClass, Method method, List<String> problems) {
         int initialProblemCount = problems.size();
         CausalListener annotation = AnnotatedMethods.findAnnotation(method, CausalListener.class, problems);
@@ -87,7 +87,7 @@ final class ListenerMethods {
         }
         ListenerParameters parameters = ListenerParameters.read(method, targetClass, problems);
         AnnotationAttributes attributes = new AnnotationAttributes(beanFactory, method, targetClass, problems);
-        SubscriberOptions options = options(annotation, attributes, problems);
+        SubscriberOptions options = readOptions(annotation, attributes, problems);
         String topic = attributes.text("topic", annotation.topic());
         String name = annotation.name().isEmpty()
                 ? originalBeanName(beanName) + "." + method.getName()
@@ -130,16 +130,16 @@ final class ListenerMethods {
     private static SubscriberOptions oncePerApplicationOptions(SubscriberOptions declared, Method method) {
         Set<String> explicitAttributes = ExplicitAttributesReader.of(method, CausalListener.class);
         SubscriberOptions defaults = SubscriberOptions.defaults();
-        SubscriberOptions options = OncePerApplication.DEFAULTS.withTimeout(declared.timeout());
+        SubscriberOptions effectiveOptions = OncePerApplication.DEFAULTS.withTimeout(declared.timeout());
         if (explicitAttributes.contains("concurrency") || declared.concurrency() != defaults.concurrency()) {
-            options = options.withConcurrency(declared.concurrency());
+            effectiveOptions = effectiveOptions.withConcurrency(declared.concurrency());
         }
         return explicitAttributes.contains("attempts") || declared.attempts() != defaults.attempts()
-                ? options.withAttempts(declared.attempts())
-                : options;
+                ? effectiveOptions.withAttempts(declared.attempts())
+                : effectiveOptions;
     }
 
-    private SubscriberOptions options(
+    private SubscriberOptions readOptions(
             CausalListener annotation, AnnotationAttributes attributes, List<String> problems) {
         SubscriberOptions options = SubscriberOptions.defaults();
         Integer concurrency = attributes.validate("concurrency", annotation.concurrency(), options::withConcurrency);

@@ -138,10 +138,10 @@ record LockedMethod(
         List<DeclaredLock> declaredLocks = annotations.stream()
                 .map(annotation -> DeclaredLock.read(annotation, attributes, configuredLocks))
                 .toList();
-        LockedMethod read =
+        LockedMethod lockedMethod =
                 new LockedMethod(method, declaredLocks, ReturnType.of(method, attributes.targetClass()), lockManager);
-        read.checkPolicies(attributes.problems());
-        return read;
+        lockedMethod.checkPolicies(attributes.problems());
+        return lockedMethod;
     }
 
     private void checkPolicies(List<String> problems) {

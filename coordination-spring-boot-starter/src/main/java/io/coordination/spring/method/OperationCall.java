@@ -12,7 +12,7 @@ final class OperationCall {
     private final OperationMethod method;
     private final ProxyMethodInvocation invocation;
 
-    private volatile boolean begun;
+    private volatile boolean started;
 
     OperationCall(OperationMethod method, MethodInvocation invocation) {
         this.method = method;
@@ -33,7 +33,7 @@ final class OperationCall {
         if (method.lock() != null && context.attempt() == 1) {
             context.lease().ifPresent(transaction::adoptSecondHandle);
         }
-        begun = true;
+        started = true;
         // An invocation can proceed only once, and operations are retried
         return MethodCall.PROCEED.call(invocation.invocableClone());
     }
@@ -44,18 +44,18 @@ final class OperationCall {
                 "the turn of the operation \"" + method.name() + "\"", method.method(), interruption);
     }
 
-    boolean hasBegun() {
-        return begun;
+    boolean hasStarted() {
+        return started;
     }
 
-    void markBegun() {
-        begun = true;
+    void markStarted() {
+        started = true;
     }
 
     /** Returns whether the call is skipped because the lock could not be acquired. */
     boolean shouldSkip(@Nullable Throwable failure) {
         LockedMethod lock = method.lock();
-        return !begun
+        return !started
                 && lock != null
                 && failure instanceof LockNotAcquiredException notAcquired
                 && lock.shouldSkip(notAcquired, invocation);

@@ -44,7 +44,7 @@ final class PropertyPath {
 
     /** Advances by one step. Returns a description of the missing member, or null if there is no problem. */
     @Nullable
-    String follow(SpelNode step) {
+    String advance(SpelNode step) {
         Class<?> owner = type.resolve();
         ResolvableType previousType = type;
         type = ResolvableType.NONE;
@@ -52,7 +52,7 @@ final class PropertyPath {
             return null;
         }
         if (step instanceof PropertyOrFieldReference property) {
-            return property(owner, previousType, property.getName());
+            return resolveProperty(owner, previousType, property.getName());
         }
         if (step instanceof MethodReference call) {
             return method(owner, previousType, call);
@@ -70,7 +70,7 @@ final class PropertyPath {
                 && !Modifier.isAbstract(owner.getModifiers());
     }
 
-    private @Nullable String property(Class<?> owner, ResolvableType ownerType, String name) {
+    private @Nullable String resolveProperty(Class<?> owner, ResolvableType ownerType, String name) {
         Method getter = getter(owner, name);
         if (getter != null) {
             reads.add(new ReflectiveRead(owner, getter));

@@ -54,8 +54,8 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         if (result instanceof CompletionStage<?> stage) {
             try {
                 Object unused = stage.toCompletableFuture().get();
-            } catch (ExecutionException failed) {
-                throw failed.getCause() instanceof Exception cause ? cause : failed;
+            } catch (ExecutionException wrapper) {
+                throw wrapper.getCause() instanceof Exception cause ? cause : wrapper;
             }
         }
     }

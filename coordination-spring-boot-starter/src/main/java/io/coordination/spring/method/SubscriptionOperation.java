@@ -67,7 +67,7 @@ final class SubscriptionOperation {
     void submit(AsyncOperationBody<@Nullable Object> body) {
         try {
             Operation<@Nullable Object> baseOperation = Operation.ofAsync(method.name(), context -> {
-                call.markBegun();
+                call.markStarted();
                 return body.start(context);
             });
             Operation<@Nullable Object> operation =
@@ -81,7 +81,7 @@ final class SubscriptionOperation {
             if (lock == null) {
                 dispatch(operation, outerOperation, Map.of());
             } else {
-                CompletableFuture<Void> unusedEnd = transaction
+                CompletableFuture<Void> unused = transaction
                         .enter(() -> lock.resolveLocks(call.invocation()))
                         .thenAccept(reentrantLeases -> dispatch(operation, outerOperation, reentrantLeases));
             }
@@ -131,7 +131,7 @@ final class SubscriptionOperation {
     CompletableFuture<?> whenSucceededOrRolledBack() {
         return result.thenApply(value -> true)
                 .exceptionallyCompose(failure ->
-                        submitted.thenCompose(OperationHandle::settled).handle((report, failed) -> false));
+                        submitted.thenCompose(OperationHandle::settled).handle((report, settleFailure) -> false));
     }
 
     /** Calls the method, and returns its publisher. */

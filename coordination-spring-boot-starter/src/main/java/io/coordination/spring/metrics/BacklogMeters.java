@@ -28,9 +28,9 @@ public final class BacklogMeters implements SmartLifecycle {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
-    private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
-    private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
-    private static final int PAUSE_TO_QUERY_TIME_RATIO = 10;
+    private static final long MIN_POLL_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long MAX_POLL_DELAY_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final int DELAY_TO_QUERY_TIME_RATIO = 10;
     private static final long MAX_AGE_NANOS = Duration.ofMinutes(2).toNanos();
 
     private final BeanFactory beans;
@@ -170,9 +170,10 @@ public final class BacklogMeters implements SmartLifecycle {
             }
             // Every instance polls, so back off after a slow query to leave the database time for other work
             long endNanos = time.nanos();
-            long pause = Math.min(
-                    MAX_PAUSE_NANOS, Math.max(MIN_PAUSE_NANOS, PAUSE_TO_QUERY_TIME_RATIO * (endNanos - startNanos)));
-            Scheduler.Scheduled unused = scheduler.at(endNanos + pause, () -> executor.execute(this::poll));
+            long delayNanos = Math.min(
+                    MAX_POLL_DELAY_NANOS,
+                    Math.max(MIN_POLL_DELAY_NANOS, DELAY_TO_QUERY_TIME_RATIO * (endNanos - startNanos)));
+            Scheduler.Scheduled unused = scheduler.at(endNanos + delayNanos, () -> executor.execute(this::poll));
         }
     }
 

@@ -23,7 +23,7 @@ final class JobMeters {
     private final ScheduledJobs jobs;
     private final Meters meters;
     private final LimitedNames names = new LimitedNames("job");
-    private final Set<String> labels = ConcurrentHashMap.newKeySet();
+    private final Set<String> registeredTagValues = ConcurrentHashMap.newKeySet();
 
     private JobMeters(ScheduledJobs jobs, Meters meters) {
         this.jobs = jobs;
@@ -43,37 +43,37 @@ final class JobMeters {
      * scheduled.
      */
     private void add(String job) {
-        String label = names.toTagValue(job);
+        String tagValue = names.toTagValue(job);
         try {
-            if (labels.add(label)) {
-                register(label);
+            if (registeredTagValues.add(tagValue)) {
+                register(tagValue);
             }
         } catch (RuntimeException failure) {
             log.warn("The meters of the job {} could not be registered.", job, failure);
         }
     }
 
-    private void register(String label) {
-        Meters jobMeters = meters.with("name", label);
+    private void register(String tagValue) {
+        Meters jobMeters = meters.with("name", tagValue);
         jobMeters.timeGauge(
                 "last.success",
                 "End of the last successful run, as time since the epoch",
                 this,
-                source -> source.lastSuccessNanos(label));
+                source -> source.lastSuccessNanos(tagValue));
         jobMeters.gauge(
                 "failures",
                 "Runs that have failed or crashed since the last success",
                 this,
-                source -> source.max(label, JobStatus::failures));
+                source -> source.max(tagValue, JobStatus::failures));
         jobMeters.gauge(
                 "overdue",
                 "1 if a tick has been due for more than a minute without a run",
                 this,
-                source -> source.max(label, status -> status.overdue() ? 1 : 0));
+                source -> source.max(tagValue, status -> status.overdue() ? 1 : 0));
     }
 
-    private double lastSuccessNanos(String label) {
-        return findStatuses(label)
+    private double lastSuccessNanos(String tagValue) {
+        return findStatuses(tagValue)
                 .flatMap(status -> Stream.ofNullable(status.lastSuccess()))
                 .mapToLong(Instant::toEpochMilli)
                 .mapToDouble(TimeUnit.MILLISECONDS::toNanos)
@@ -81,14 +81,14 @@ final class JobMeters {
                 .orElse(Double.NaN);
     }
 
-    private double max(String label, ToDoubleFunction<JobStatus> value) {
-        return findStatuses(label).mapToDouble(value).max().orElse(Double.NaN);
+    private double max(String tagValue, ToDoubleFunction<JobStatus> value) {
+        return findStatuses(tagValue).mapToDouble(value).max().orElse(Double.NaN);
     }
 
-    private Stream<JobStatus> findStatuses(String label) {
-        Stream<String> jobNames = label.equals(LimitedNames.OTHER)
-                ? jobs.names().stream().filter(job -> names.toTagValue(job).equals(label))
-                : Stream.of(label);
+    private Stream<JobStatus> findStatuses(String tagValue) {
+        Stream<String> jobNames = tagValue.equals(LimitedNames.OTHER)
+                ? jobs.names().stream().filter(job -> names.toTagValue(job).equals(tagValue))
+                : Stream.of(tagValue);
         return jobNames.flatMap(job -> jobs.status(job).stream());
     }
 }

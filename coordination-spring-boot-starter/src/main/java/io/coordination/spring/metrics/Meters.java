@@ -55,16 +55,16 @@ record Meters(MeterRegistry registry, String prefix, Tags tags) {
                 .register(registry);
     }
 
-    <T> void bytesGauge(String name, String description, T source, ToDoubleFunction<T> bytesGauge) {
-        Gauge.builder(prefix + name, source, bytesGauge)
+    <T> void bytesGauge(String name, String description, T source, ToDoubleFunction<T> bytes) {
+        Gauge.builder(prefix + name, source, bytes)
                 .description(description)
                 .tags(tags)
                 .baseUnit("bytes")
                 .register(registry);
     }
 
-    <T> Gauge timeGauge(String name, String description, T source, ToDoubleFunction<T> timeGauge) {
-        return TimeGauge.builder(prefix + name, source, TimeUnit.NANOSECONDS, timeGauge)
+    <T> Gauge timeGauge(String name, String description, T source, ToDoubleFunction<T> nanos) {
+        return TimeGauge.builder(prefix + name, source, TimeUnit.NANOSECONDS, nanos)
                 .description(description)
                 .tags(tags)
                 .register(registry);

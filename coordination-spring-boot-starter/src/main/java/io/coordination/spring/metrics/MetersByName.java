@@ -54,14 +54,14 @@ final class MetersByName<M> {
                         + " registries.");
             }
             boundMeters = target;
-            byName.forEach((label, meters) -> registrar.accept(meters, target.with(tag, label)));
+            byName.forEach((tagValue, meters) -> registrar.accept(meters, target.with(tag, tagValue)));
         } finally {
             registrationLock.unlock();
         }
     }
 
     /** Returns the name itself, or the shared name if there are too many names. */
-    String label(String name) {
+    String tagValue(String name) {
         return names.toTagValue(name);
     }
 
@@ -71,24 +71,24 @@ final class MetersByName<M> {
         if (existing != null) {
             return existing;
         }
-        String label = label(name);
-        M shared = byName.get(label);
-        return shared != null ? shared : add(label);
+        String tagValue = tagValue(name);
+        M shared = byName.get(tagValue);
+        return shared != null ? shared : add(tagValue);
     }
 
-    private M add(String label) {
+    private M add(String tagValue) {
         registrationLock.lock();
         try {
-            M existing = byName.get(label);
+            M existing = byName.get(tagValue);
             if (existing != null) {
                 return existing;
             }
             M added = metersFactory.get();
             Meters target = boundMeters;
             if (target != null) {
-                registrar.accept(added, target.with(tag, label));
+                registrar.accept(added, target.with(tag, tagValue));
             }
-            byName.put(label, added);
+            byName.put(tagValue, added);
             return added;
         } finally {
             registrationLock.unlock();

@@ -76,7 +76,7 @@ public final class ObservedOperations implements OperationSurroundings {
         private final String id;
         private final Operation<?> operation;
         private final @Nullable Observation parent;
-        private volatile @Nullable ActiveObservation running;
+        private volatile @Nullable ActiveObservation activeObservation;
         private volatile boolean hasEnded;
 
         ObservedSurrounding(ObservationRegistry observations, String id, Operation<?> operation) {
@@ -92,10 +92,10 @@ public final class ObservedOperations implements OperationSurroundings {
                 // The operation is being rolled back as part of its enclosing operation
                 return parent == null ? Scope.NONE : openScope(parent);
             }
-            ActiveObservation started = running;
+            ActiveObservation started = activeObservation;
             if (started == null) {
                 started = startObservation();
-                running = started;
+                activeObservation = started;
             }
             return openScope(started.observation());
         }
@@ -103,7 +103,7 @@ public final class ObservedOperations implements OperationSurroundings {
         @Override
         public void ended(OperationReport report) {
             hasEnded = true;
-            ActiveObservation started = running;
+            ActiveObservation started = activeObservation;
             if (started != null) {
                 started.end(report);
             }

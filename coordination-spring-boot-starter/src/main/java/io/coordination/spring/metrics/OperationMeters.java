@@ -77,8 +77,8 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
                 "operation.stalled", "Number of times queued operations were reported as making no progress");
     }
 
-    private static <K extends Enum<K>, M> Map<K, M> register(Set<K> keys, Function<K, M> meter) {
-        return keys.stream().collect(Collectors.toUnmodifiableMap(Function.identity(), meter));
+    private static <K extends Enum<K>, M> Map<K, M> register(Set<K> keys, Function<K, M> meterFactory) {
+        return keys.stream().collect(Collectors.toUnmodifiableMap(Function.identity(), meterFactory));
     }
 
     @Override
@@ -107,7 +107,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
 
     @Override
     public String tagged(String name) {
-        return byName.label(name);
+        return byName.tagValue(name);
     }
 
     @Override

@@ -80,19 +80,19 @@ public final class StateMeters implements StateObserver {
     public void ended(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
         Tags tags = tags(manager, transition);
         Observation observation = observations.get().getCurrentObservation();
-        boolean isTimed = false;
+        boolean isAlreadyTimed = false;
         if (observation != null && observation.getContext() instanceof Context context && context.scope != null) {
             context.scope.close();
             observation.lowCardinalityKeyValues(KeyValues.of(tags, tag -> tag.getKey(), tag -> tag.getValue()));
-            isTimed = context.containsKey(Timer.Sample.class);
+            isAlreadyTimed = context.containsKey(Timer.Sample.class);
             observation.stop();
         }
-        MeterRegistry meters = registry;
-        if (meters != null && !isTimed) {
+        MeterRegistry boundRegistry = registry;
+        if (boundRegistry != null && !isAlreadyTimed) {
             Timer.builder(TIMER)
                     .description("State transition requests")
                     .tags(tags)
-                    .register(meters)
+                    .register(boundRegistry)
                     .record(transition.took());
         }
     }
@@ -110,12 +110,12 @@ public final class StateMeters implements StateObserver {
 
     @Override
     public void listenerFailed(AtomicStateManager<?, ?> manager, Throwable failure) {
-        MeterRegistry meters = registry;
-        if (meters != null) {
+        MeterRegistry boundRegistry = registry;
+        if (boundRegistry != null) {
             Counter.builder(PREFIX + "listener.errors")
                     .description("Listener failures")
                     .tag("machine", machines.toTagValue(manager.definition().name()))
-                    .register(meters)
+                    .register(boundRegistry)
                     .increment();
         }
     }

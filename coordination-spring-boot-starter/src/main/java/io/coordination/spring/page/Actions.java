@@ -93,16 +93,17 @@ record Actions(
     private static String runDurable(Action action, DurableActions durable, Operator operator) {
         String target = action.target();
         int separator = target.indexOf(Action.SEPARATOR);
-        String subject = target.substring(0, Math.max(0, separator));
+        String idOrTopic = target.substring(0, Math.max(0, separator));
         String listener = target.substring(separator + 1);
         return switch (action.action()) {
             case Action.REDELIVER ->
-                durable.redeliver(listener, subject, operator).outcome();
+                durable.redeliver(listener, idOrTopic, operator).outcome();
             case Action.REDELIVER_ALL ->
                 durable.redeliver(target, null, operator).outcome();
-            case Action.DISCARD -> durable.discard(listener, subject, operator).outcome();
+            case Action.DISCARD ->
+                durable.discard(listener, idOrTopic, operator).outcome();
             case Action.DISCARD_ALL -> durable.discard(target, null, operator).outcome();
-            case Action.RETIRE -> durable.retire(subject, listener, operator).outcome();
+            case Action.RETIRE -> durable.retire(idOrTopic, listener, operator).outcome();
             default -> UNKNOWN_ACTION;
         };
     }

@@ -149,7 +149,7 @@ public final class CoordinationPageEndpoint {
         List<String> nodes = instances.nodes();
         Map<String, Snapshot> snapshots = snapshots(nodes, Request.forSnapshot(searchText, Set.of()));
         WaitGraph graph = new WaitGraph(snapshots, settings);
-        Set<String> awaited = graph.withoutHolderDetails(MAX_AWAITED_LOCKS);
+        Set<String> awaited = graph.lockIdsWithoutHolderDetails(MAX_AWAITED_LOCKS);
         if (!awaited.isEmpty()) {
             snapshots.putAll(snapshots(graph.likelyHolders(awaited), Request.forSnapshot(searchText, awaited)));
             graph = new WaitGraph(snapshots, settings);
@@ -198,7 +198,7 @@ public final class CoordinationPageEndpoint {
     @WriteOperation
     public Map<String, String> act(String action, String node, String target, String token, SecurityContext security) {
         if (this.token == null) {
-            throw refused("Actions are off. " + Actions.HOW_TO_ENABLE);
+            throw invalidRequest("Actions are off. " + Actions.HOW_TO_ENABLE);
         }
         Action requested = new Action(checkLength(action), checkLength(node), checkLength(target), checkLength(token));
         Request request = Request.forAction(requested, Operator.of(security).name());
@@ -214,12 +214,12 @@ public final class CoordinationPageEndpoint {
 
     private static String checkLength(String argument) {
         if (argument.length() > MAX_ARGUMENT_LENGTH) {
-            throw refused("An argument must have at most " + MAX_ARGUMENT_LENGTH + " characters.");
+            throw invalidRequest("An argument must have at most " + MAX_ARGUMENT_LENGTH + " characters.");
         }
         return argument;
     }
 
-    private static InvalidEndpointRequestException refused(String reason) {
+    private static InvalidEndpointRequestException invalidRequest(String reason) {
         return new InvalidEndpointRequestException(reason, reason);
     }
 }

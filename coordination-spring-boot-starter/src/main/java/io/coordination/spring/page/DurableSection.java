@@ -92,7 +92,7 @@ record DurableSection(
     }
 
     Stream<Problem> problems() {
-        return Stream.of(databaseProblems(), backlogProblems(), deadLetters(), retiredListenerProblems())
+        return Stream.of(databaseProblems(), backlogProblems(), deadLetterProblems(), retiredListenerProblems())
                 .flatMap(problems -> problems.limit(MAX_PROBLEMS_PER_KIND));
     }
 
@@ -139,7 +139,7 @@ record DurableSection(
                 canRetire(row) ? "To retire it, " + PageText.endpointHint("retirelistener") : null);
     }
 
-    private Stream<Problem> deadLetters() {
+    private Stream<Problem> deadLetterProblems() {
         return report.listeners().stream().filter(row -> row.deadLetters() > 0).map(row -> {
             Optional<StoredLetterRow> oldest = report.deadLetters().stream()
                     .filter(letter -> belongsTo(letter, row))

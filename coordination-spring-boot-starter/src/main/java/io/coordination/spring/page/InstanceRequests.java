@@ -78,8 +78,8 @@ final class InstanceRequests {
         }
         // Warm up Jackson, because even the first page view must finish within a second
         snapshotExecutor.execute(() -> {
-            read(write(Request.forJobs("")), Request.class);
-            read(write(new Response(null, null, null)), Response.class);
+            deserialize(serialize(Request.forJobs("")), Request.class);
+            deserialize(serialize(new Response(null, null, null)), Response.class);
         });
     }
 
@@ -98,7 +98,7 @@ final class InstanceRequests {
     /** Sends the request to the given instances and returns the responses that arrive in time. */
     Map<String, Response> send(Collection<String> nodes, Request request, Duration timeout) {
         Map<String, CompletableFuture<Optional<Response>>> futures = new HashMap<>();
-        byte[] bytes = write(request);
+        byte[] bytes = serialize(request);
         for (String node : nodes) {
             if (!node.equals(snapshotReader.node())) {
                 long number = requestNumbers.incrementAndGet();
@@ -134,11 +134,11 @@ final class InstanceRequests {
     }
 
     private boolean transmit(String node, long number, int kind, byte[] bytes) {
-        WireWriter to = new WireWriter();
-        to.signed(number);
-        to.octet(kind);
-        to.bytes(bytes);
-        return channel != null && channel.send(node, Lane.DATA, DESTINATION, to.body());
+        WireWriter writer = new WireWriter();
+        writer.signed(number);
+        writer.octet(kind);
+        writer.bytes(bytes);
+        return channel != null && channel.send(node, Lane.DATA, DESTINATION, writer.body());
     }
 
     private void onMessage(ProcessId from, Body body) throws MalformedMessageException {
@@ -146,14 +146,14 @@ final class InstanceRequests {
         long number = reader.signed();
         boolean isResponse = reader.choice(1) == 1;
         byte[] bytes = reader.bytes(Body.LONGEST);
-        CompletableFuture<Optional<Response>> waiting = pending.get(number);
+        CompletableFuture<Optional<Response>> pendingResponse = pending.get(number);
         if (!isResponse) {
             submit(snapshotExecutor, () -> {
-                Request request = read(bytes, Request.class);
+                Request request = deserialize(bytes, Request.class);
                 submit(executorFor(request), () -> reply(from, number, request));
             });
-        } else if (waiting != null) {
-            submit(snapshotExecutor, () -> waiting.complete(Optional.of(read(bytes, Response.class))));
+        } else if (pendingResponse != null) {
+            submit(snapshotExecutor, () -> pendingResponse.complete(Optional.of(deserialize(bytes, Response.class))));
         }
     }
 
@@ -164,14 +164,14 @@ final class InstanceRequests {
         return request.job() == null ? Runnable::run : jobExecutor;
     }
 
-    private void reply(ProcessId to, long number, Request request) {
-        byte[] bytes = write(handle(request, MAX_ROWS));
+    private void reply(ProcessId requester, long number, Request request) {
+        byte[] bytes = serialize(handle(request, MAX_ROWS));
         for (int maxRows = MAX_ROWS / 2;
                 bytes.length > MAX_BYTES && maxRows > 0 && request.action() == null;
                 maxRows /= 2) {
-            bytes = write(handle(request, maxRows));
+            bytes = serialize(handle(request, maxRows));
         }
-        boolean unused = transmit(to.nodeId(), number, 1, bytes);
+        boolean unused = transmit(requester.nodeId(), number, 1, bytes);
     }
 
     private static void submit(Executor executor, Runnable task) {
@@ -190,7 +190,7 @@ final class InstanceRequests {
         }
     }
 
-    private byte[] write(Object value) {
+    private byte[] serialize(Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (var json = new DeflaterOutputStream(bytes)) {
             json.write(codec.write(value));
@@ -200,7 +200,7 @@ final class InstanceRequests {
         return bytes.toByteArray();
     }
 
-    private <T> T read(byte[] bytes, Class<T> type) {
+    private <T> T deserialize(byte[] bytes, Class<T> type) {
         try (var json = new InflaterInputStream(new ByteArrayInputStream(bytes))) {
             return type.cast(codec.read(json.readNBytes(MAX_JSON_BYTES), type));
         } catch (Exception e) {

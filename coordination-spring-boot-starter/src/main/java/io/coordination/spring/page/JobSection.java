@@ -102,14 +102,14 @@ final class JobSection {
                 .filter(row -> row.job.overdue() || row.job.keepsFailing())
                 .toList();
         return Stream.of(
-                        groups.stream().flatMap(JobSection::readProblems),
-                        warning(),
+                        groups.stream().flatMap(JobSection::missingReportProblems),
+                        warningProblem(),
                         summaryProblem(failing.size()),
                         failing.stream().limit(MAX_PROBLEMS).map(JobSection::problem))
                 .flatMap(problems -> problems);
     }
 
-    private static Stream<Problem> readProblems(JobGroup group) {
+    private static Stream<Problem> missingReportProblems(JobGroup group) {
         String node = group.node();
         JobsReport report = group.report();
         if (report == null) {
@@ -123,7 +123,7 @@ final class JobSection {
                 .map(failure -> Problem.unreadable("jobs", node, "its jobs", "store", failure, report.readAt()));
     }
 
-    private Stream<Problem> warning() {
+    private Stream<Problem> warningProblem() {
         Map<String, String> byNode = new TreeMap<>();
         for (JobGroup group : groups) {
             JobsReport report = group.report();

@@ -110,8 +110,8 @@ record LockReader(
                 acquisition.holder().thread(),
                 thread == null ? 0 : thread.getId(),
                 acquisition.age().toMillis(),
-                PageText.method(frames),
-                thread == null ? null : transactions.of(thread),
+                PageText.applicationMethod(frames),
+                thread == null ? null : transactions.transactionNameOf(thread),
                 PageText.stack(frames));
     }
 

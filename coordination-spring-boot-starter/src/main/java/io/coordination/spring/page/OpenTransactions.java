@@ -15,7 +15,7 @@ public final class OpenTransactions implements BeanPostProcessor {
     private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
             "org.springframework.transaction.TransactionExecution", OpenTransactions.class.getClassLoader());
 
-    private final Map<Thread, Object> open = new ConcurrentHashMap<>();
+    private final Map<Thread, Object> transactionsByThread = new ConcurrentHashMap<>();
 
     /** Creates a post-processor that listens to all transaction managers created after it. */
     public OpenTransactions() {}
@@ -23,22 +23,22 @@ public final class OpenTransactions implements BeanPostProcessor {
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (HAS_TRANSACTIONS) {
-            Listener.addTo(bean, open);
+            Listener.addTo(bean, transactionsByThread);
         }
         return bean;
     }
 
     @Nullable
-    String of(Thread thread) {
-        Object transaction = open.get(thread);
+    String transactionNameOf(Thread thread) {
+        Object transaction = transactionsByThread.get(thread);
         return transaction == null ? null : Listener.name(transaction);
     }
 
     /** A separate class, because Spring's transaction support is an optional dependency. */
     private record Listener(Map<Thread, Object> open) implements TransactionExecutionListener {
-        static void addTo(Object bean, Map<Thread, Object> open) {
+        static void addTo(Object bean, Map<Thread, Object> transactionsByThread) {
             if (bean instanceof PlatformTransactionManager && bean instanceof ConfigurableTransactionManager manager) {
-                manager.addListener(new Listener(open));
+                manager.addListener(new Listener(transactionsByThread));
             }
         }
 

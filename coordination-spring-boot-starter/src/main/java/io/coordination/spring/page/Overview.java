@@ -79,7 +79,7 @@ record Overview(
         Set<String> knownNodes = new TreeSet<>(nodes);
         flatten(allSnapshots, Snapshot::links).forEach(link -> knownNodes.add(link.node()));
         List<Problem> unreachable = knownNodes.stream()
-                .flatMap(node -> unreachable(node, snapshots))
+                .flatMap(node -> unreachableProblem(node, snapshots))
                 .toList();
         Set<String> reportedIds = unreachable.stream().map(Problem::id).collect(Collectors.toCollection(HashSet::new));
         List<Event> events = flatten(allSnapshots, Snapshot::timeline)
@@ -158,7 +158,7 @@ record Overview(
      * Merges the reports of all instances about an unreachable instance. The merged problem replaces their individual
      * findings, which have the same id.
      */
-    private static Stream<Problem> unreachable(String node, Map<String, Snapshot> snapshots) {
+    private static Stream<Problem> unreachableProblem(String node, Map<String, Snapshot> snapshots) {
         String id = Diagnosis.unreachableId(node);
         Map<String, String> reasons = new TreeMap<>();
         snapshots

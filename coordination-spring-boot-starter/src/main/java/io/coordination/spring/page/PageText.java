@@ -63,7 +63,7 @@ final class PageText {
     }
 
     /** Returns the innermost method that does not belong to a well-known library. */
-    static @Nullable String method(StackTraceElement[] frames) {
+    static @Nullable String applicationMethod(StackTraceElement[] frames) {
         return Arrays.stream(frames)
                 .filter(frame -> !LIBRARY_CLASS.matcher(frame.getClassName()).matches())
                 .map(frame -> frame.getClassName().replaceFirst(".*[.$](?=\\D)", "") + "." + frame.getMethodName())

@@ -54,7 +54,7 @@ record SnapshotReader(
         List<LockStatus> statuses = locks.locks().locks();
         LockTotals totals = LockTotals.of(statuses);
         List<PermitStatus> permits = locks.locks().permits();
-        List<DeadLetter> letters = beansOfType(KeptDeadLetters.class)
+        List<DeadLetter> deadLetters = beansOfType(KeptDeadLetters.class)
                 .flatMap(deadLetterStore -> deadLetterStore.inMemory().stream())
                 .toList();
         return new Snapshot(
@@ -83,19 +83,19 @@ record SnapshotReader(
                         .map(manager -> new Snapshot.State(
                                 node, manager.name(), String.valueOf(manager.state()), manager.version()))
                         .toList(),
-                letters.stream()
-                        .skip(Math.max(0, letters.size() - maxRows))
-                        .map(letter -> new Letter(
+                deadLetters.stream()
+                        .skip(Math.max(0, deadLetters.size() - maxRows))
+                        .map(deadLetter -> new Letter(
                                 node,
-                                letter.subscriber(),
-                                letter.topic(),
-                                letter.id().toString(),
-                                settings.display(letter.cause())))
+                                deadLetter.subscriber(),
+                                deadLetter.topic(),
+                                deadLetter.id().toString(),
+                                settings.display(deadLetter.cause())))
                         .toList(),
                 timeline.latest(node, maxRows),
                 Stream.of(
                                 diagnosis.findings(totals).stream().map(this::problem),
-                                deadLetterProblems(letters),
+                                deadLetterProblems(deadLetters),
                                 rollbackProblems())
                         .flatMap(problems -> problems)
                         .limit(maxRows)
@@ -176,13 +176,13 @@ record SnapshotReader(
                 .toList();
     }
 
-    private Stream<Problem> deadLetterProblems(List<DeadLetter> allLetters) {
-        return allLetters.stream()
+    private Stream<Problem> deadLetterProblems(List<DeadLetter> allDeadLetters) {
+        return allDeadLetters.stream()
                 .collect(Collectors.groupingBy(DeadLetter::subscriber, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(letters -> {
-                    DeadLetter last = letters.get(letters.size() - 1);
+                .map(deadLetters -> {
+                    DeadLetter last = deadLetters.get(deadLetters.size() - 1);
                     Map<String, String> details = new LinkedHashMap<>();
                     details.put("Last message", last.id() + ", after " + last.attempts() + " attempts");
                     details.put(
@@ -193,8 +193,9 @@ record SnapshotReader(
                             String.join("\n", PageText.stack(last.cause().getStackTrace())));
                     return new Problem(
                             "letters " + node + last.subscriber(),
-                            last.subscriber() + " on " + node + " has " + letters.size()
-                                    + (letters.size() == 1 ? " dead letter" : " dead letters") + " of " + last.topic()
+                            last.subscriber() + " on " + node + " has " + deadLetters.size()
+                                    + (deadLetters.size() == 1 ? " dead letter" : " dead letters") + " of "
+                                    + last.topic()
                                     + ": "
                                     + settings.display(last.cause()),
                             "Fix the cause, then redeliver the messages.",

@@ -52,7 +52,7 @@ final class WaitGraph {
                 .values()
                 .stream()
                 .sorted(Comparator.comparingInt(Lock::waiting)
-                        .thenComparingLong(WaitGraph::millis)
+                        .thenComparingLong(WaitGraph::heldOrWaitedMillis)
                         .reversed())
                 .toList();
         locks.forEach(lock -> lock.waiters().stream()
@@ -77,7 +77,7 @@ final class WaitGraph {
     }
 
     /** Returns how long the lock has been held or, if the holder is unknown, the longest wait. */
-    private static long millis(Lock lock) {
+    private static long heldOrWaitedMillis(Lock lock) {
         return lock.holder() != null
                 ? lock.holder().millis()
                 : lock.waiters().stream().mapToLong(Party::millis).max().orElse(0);
@@ -87,7 +87,7 @@ final class WaitGraph {
      * Returns the ids of contended locks that lack the holder's stack trace, because the holder's instance was unaware
      * of the waiters.
      */
-    Set<String> withoutHolderDetails(int limit) {
+    Set<String> lockIdsWithoutHolderDetails(int limit) {
         return locks.stream()
                 .filter(lock -> lock.waiting() > 0
                         && (lock.holder() == null || lock.holder().stack().isEmpty()))
@@ -115,7 +115,7 @@ final class WaitGraph {
                         id(lock),
                         label(lock),
                         lock.holder() == null ? lock.heldBy() : label(lock.holder()),
-                        millis(lock),
+                        heldOrWaitedMillis(lock),
                         lock.waiting(),
                         lock.waiters().stream()
                                 .sorted(Comparator.comparingLong(Party::millis).reversed())
@@ -131,10 +131,12 @@ final class WaitGraph {
         List<Problem> problems = new ArrayList<>();
         Set<String> reported = new HashSet<>();
         for (Lock lock : locks) {
-            if (lock.waiting() == 0 || millis(lock) < settings.slow().toMillis() || reported.contains(lock.id())) {
+            if (lock.waiting() == 0
+                    || heldOrWaitedMillis(lock) < settings.slow().toMillis()
+                    || reported.contains(lock.id())) {
                 continue;
             }
-            List<Lock> cycle = cycle(lock);
+            List<Lock> cycle = findCycle(lock);
             cycle.forEach(member -> reported.add(member.id()));
             if (!cycle.isEmpty()) {
                 problems.add(0, deadlockProblem(cycle));
@@ -145,7 +147,7 @@ final class WaitGraph {
         return problems;
     }
 
-    private List<Lock> cycle(Lock first) {
+    private List<Lock> findCycle(Lock first) {
         List<Lock> path = new ArrayList<>();
         Lock next = first;
         while (next != null && !path.contains(next)) {
@@ -174,7 +176,7 @@ final class WaitGraph {
                         + " is released. To prevent it, acquire these locks in the same order everywhere.",
                 details,
                 releaseAction(cycle.get(0)),
-                howToRelease(Objects.requireNonNull(cycle.get(0).holder())));
+                releaseHint(Objects.requireNonNull(cycle.get(0).holder())));
     }
 
     private Problem slowHolderProblem(Lock lock) {
@@ -184,7 +186,7 @@ final class WaitGraph {
         if (holder == null) {
             return Problem.of(
                     id(lock),
-                    label(lock) + " has not been granted for " + PageText.duration(millis(lock))
+                    label(lock) + " has not been granted for " + PageText.duration(heldOrWaitedMillis(lock))
                             + (lock.heldBy() == null ? "" : ", and was last held by " + lock.heldBy()) + waiting,
                     "None of the responding instances holds it. It becomes free when its lease or minimum hold expires, if the store is available.",
                     details(lock));
@@ -199,10 +201,10 @@ final class WaitGraph {
                         + " If it hangs, the lock has to be released.",
                 details(lock),
                 releaseAction(lock),
-                howToRelease(holder));
+                releaseHint(holder));
     }
 
-    private static String howToRelease(Party holder) {
+    private static String releaseHint(Party holder) {
         return "To release it, restart " + holder.node() + ", or "
                 + PageText.endpointHint("lockrelease", holder.node());
     }

@@ -25,14 +25,14 @@ public final class LayeredSurroundings implements OperationSurroundings {
         for (int i = 0; i < surroundings.length; i++) {
             surroundings[i] = layers[i].of(id, operation);
         }
-        return new Layers(surroundings);
+        return new CompositeSurrounding(surroundings);
     }
 
-    private static final class Layers implements Surrounding {
+    private static final class CompositeSurrounding implements Surrounding {
 
         private final Surrounding[] outermostFirst;
 
-        Layers(Surrounding[] outermostFirst) {
+        CompositeSurrounding(Surrounding[] outermostFirst) {
             this.outermostFirst = outermostFirst;
         }
 

@@ -26,10 +26,10 @@ final class DuplicateWarnings {
     private static final String MESSAGE_HEADER = "coordinationMessage";
 
     /** The maximum number of tracked frames, and of listeners to warn about. */
-    private static final int MAXIMUM_ENTRIES = 1_000;
+    private static final int MAX_ENTRIES = 1_000;
 
     /** The maximum combined length of the three strings of a {@link Cause}. */
-    private static final int MAXIMUM_CHARACTERS = 1_024;
+    private static final int MAX_CAUSE_LENGTH = 1_024;
 
     private record Cause(String listener, String message, String destination) {}
 
@@ -62,7 +62,7 @@ final class DuplicateWarnings {
         if (headers.get(LISTENER_HEADER) instanceof String listener
                 && headers.get(MESSAGE_HEADER) instanceof String message
                 && headers.get(SimpMessageHeaderAccessor.DESTINATION_HEADER) instanceof String destination
-                && listener.length() + message.length() + destination.length() <= MAXIMUM_CHARACTERS
+                && listener.length() + message.length() + destination.length() <= MAX_CAUSE_LENGTH
                 && isFirstDuplicate(new Cause(listener, message, destination), Optional.ofNullable(sender))) {
             log.warn(
                     "The listener \"{}\" sends to {} on several instances, so browsers get one frame from each of them: coordination.websocket.span-instances forwards every frame. Pass LocalBrowsers.ONLY as the last argument of convertAndSend or convertAndSendToUser. On a durable topic you can set oncePerApplication instead.",
@@ -72,11 +72,11 @@ final class DuplicateWarnings {
     }
 
     private synchronized boolean isFirstDuplicate(Cause cause, Optional<ProcessId> sender) {
-        if (warnedListeners.contains(cause.listener) || warnedListeners.size() >= MAXIMUM_ENTRIES) {
+        if (warnedListeners.contains(cause.listener) || warnedListeners.size() >= MAX_ENTRIES) {
             return false;
         }
         Optional<ProcessId> firstSender = senders.computeIfAbsent(cause, key -> sender);
-        if (senders.size() > MAXIMUM_ENTRIES) {
+        if (senders.size() > MAX_ENTRIES) {
             senders.remove(senders.keySet().iterator().next());
         }
         return !firstSender.equals(sender) && warnedListeners.add(cause.listener);

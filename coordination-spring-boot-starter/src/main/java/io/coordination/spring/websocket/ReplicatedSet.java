@@ -24,7 +24,7 @@ final class ReplicatedSet {
     static final int MAX_FACT_LENGTH = 4_096;
 
     static final int MAX_FACTS = 500_000;
-    private static final int MAX_WORDS = 4;
+    private static final int MAX_FACT_ELEMENTS = 4;
 
     /**
      * A batch is split only after it exceeds this size, so a smaller batch signals to the receiver that no changes are
@@ -147,20 +147,20 @@ final class ReplicatedSet {
     }
 
     private boolean send(ProcessId process, Replica replica) {
-        WireWriter to = new WireWriter();
-        to.signed(replica.nextOutboundBatch);
-        to.octet(replica.needsResync ? 1 : 0);
+        WireWriter writer = new WireWriter();
+        writer.signed(replica.nextOutboundBatch);
+        writer.octet(replica.needsResync ? 1 : 0);
         List<List<String>> batch = new ArrayList<>();
         for (List<String> fact : replica.unsent) {
-            if (to.length() > BATCH_BYTES) {
+            if (writer.length() > BATCH_BYTES) {
                 break;
             }
             batch.add(fact);
-            to.octet(localFacts.contains(fact) ? 1 : 0);
-            to.octet(fact.size());
-            fact.forEach(word -> to.bytes(word.getBytes(StandardCharsets.UTF_8)));
+            writer.octet(localFacts.contains(fact) ? 1 : 0);
+            writer.octet(fact.size());
+            fact.forEach(element -> writer.bytes(element.getBytes(StandardCharsets.UTF_8)));
         }
-        Body body = to.body();
+        Body body = writer.body();
         boolean isAccepted = callbacks.send(process, body);
         if (isAccepted) {
             batchCounter = Math.max(batchCounter, ++replica.nextOutboundBatch);
@@ -231,11 +231,11 @@ final class ReplicatedSet {
     private void applyBatch(ProcessId from, Replica replica, WireReader batch) throws MalformedMessageException {
         while (batch.hasMore()) {
             boolean isAdded = batch.choice(1) == 1;
-            String[] words = new String[batch.choice(MAX_WORDS)];
-            for (int i = 0; i < words.length; i++) {
-                words[i] = batch.text(MAX_FACT_LENGTH);
+            String[] elements = new String[batch.choice(MAX_FACT_ELEMENTS)];
+            for (int i = 0; i < elements.length; i++) {
+                elements[i] = batch.text(MAX_FACT_LENGTH);
             }
-            List<String> fact = List.of(words);
+            List<String> fact = List.of(elements);
             replica.unconfirmed.remove(fact);
             if (!isAdded) {
                 removeFact(from, replica, fact);

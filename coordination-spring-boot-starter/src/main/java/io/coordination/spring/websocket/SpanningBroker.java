@@ -37,7 +37,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
     private final SimpleBrokerMessageHandler broker;
     private final Subscriptions subscriptions;
     private final FrameForwarder forwarder;
-    private final SubscriptionBarrier subscriptionWait;
+    private final SubscriptionBarrier subscriptionBarrier;
 
     /**
      * Counts since startup: the frames exchanged with other instances, and the subscriptions that could not be
@@ -55,7 +55,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
                         ? registry.getPathMatcher()
                         : new AntPathMatcher());
         this.forwarder = new FrameForwarder(channel, broker);
-        this.subscriptionWait = new SubscriptionBarrier(channel, subscriptions::isSynchronizedWith, START_TIMEOUT);
+        this.subscriptionBarrier = new SubscriptionBarrier(channel, subscriptions::isSynchronizedWith, START_TIMEOUT);
     }
 
     /** Starts forwarding. Must be called before the channel starts. */
@@ -71,7 +71,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
      * called after the channel has started.
      */
     public void expectSubscriptions() {
-        subscriptionWait.begin();
+        subscriptionBarrier.begin();
     }
 
     /**
@@ -79,7 +79,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
      * {@link #expectSubscriptions} expires. Logs a warning on timeout.
      */
     public void awaitSubscriptions() {
-        subscriptionWait.await();
+        subscriptionBarrier.await();
     }
 
     /** {@return the counts since startup} */
@@ -101,7 +101,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         }
         // Listeners and leaders may send before the application is ready. Spring resolves the user only after this
         // call.
-        subscriptionWait.await();
+        subscriptionBarrier.await();
         return DuplicateWarnings.withCause(message);
     }
 

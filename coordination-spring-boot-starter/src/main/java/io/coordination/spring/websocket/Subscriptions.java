@@ -34,7 +34,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
      * The time after which the first batch is requested again. That batch is lost if a better link replaces the initial
      * link, and this timeout detects the loss earlier than the next heartbeat.
      */
-    private static final long FIRST_BATCH_TIMEOUT = Duration.ofMillis(500).toNanos();
+    private static final long FIRST_BATCH_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
     final RemoteDestinations remoteDestinations;
     final LongAdder refusedCount = new LongAdder();
@@ -58,7 +58,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
 
     /** Starts the exchange of subscriptions, which runs until the scheduler is closed. */
     void start(TimeSource time, Scheduler scheduler) {
-        users.onChange = (user, session) -> change(() -> update(user, session));
+        users.onChange = (user, session) -> enqueueChange(() -> update(user, session));
         // A dropped batch is requested again
         channel.receive(
                 DESTINATION,
@@ -69,12 +69,12 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
                     }
                     facts.flush();
                 }));
-        Channel.Subscription unused = channel.watch(member -> {
-            change(() -> update(member));
-            ProcessId linked = member.linked();
+        Channel.Subscription unused = channel.watch(memberChange -> {
+            enqueueChange(() -> update(memberChange));
+            ProcessId linked = memberChange.linked();
             if (linked != null) {
                 var unusedTimer = scheduler.at(
-                        time.nanos() + FIRST_BATCH_TIMEOUT,
+                        time.nanos() + FIRST_BATCH_TIMEOUT_NANOS,
                         () -> queue.execute(() -> facts.requestResyncIfNothingReceived(linked)));
             }
         });
@@ -95,7 +95,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
      * of it. Which one the broker keeps depends on its prefixes and on thread timing, so both are announced.
      */
     void onSubscribed(String session, String id, String destination) {
-        change(() -> {
+        enqueueChange(() -> {
             if (destinationsBySession
                             .computeIfAbsent(session, key -> new HashMap<>(4))
                             .computeIfAbsent(id, key -> new HashSet<>(2))
@@ -107,7 +107,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
     }
 
     void onUnsubscribed(String session, String id) {
-        change(() -> {
+        enqueueChange(() -> {
             Map<String, Set<String>> byId = destinationsBySession.get(session);
             Set<String> destinations = byId == null ? null : byId.remove(id);
             if (destinations != null) {
@@ -117,7 +117,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
     }
 
     void onDisconnected(String session) {
-        change(() -> {
+        enqueueChange(() -> {
             Map<String, Set<String>> byId = destinationsBySession.remove(session);
             if (byId != null) {
                 byId.values().forEach(destinations -> destinations.forEach(this::release));
@@ -160,7 +160,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
     }
 
     /** Queues a change. Changes that are queued together are sent in one flush. */
-    private void change(Runnable change) {
+    private void enqueueChange(Runnable change) {
         queue.execute(() -> {
             change.run();
             if (!isFlushScheduled) {

@@ -72,7 +72,7 @@ class DeadLettersOverHttpTests {
         await().until(() -> application.booked.equals(List.of("A-2", "A-1")));
 
         assertThat(deadLetters.letters()).isEmpty();
-        assertThat(application.seen).containsExactly("A-1", "A-2");
+        assertThat(application.displayed).containsExactly("A-1", "A-2");
         assertThat(application.auditEvents)
                 .hasSize(3)
                 .allSatisfy(event -> assertThat(event.getType()).isEqualTo(DeadLettersEndpoint.AUDIT_TYPE));
@@ -90,7 +90,7 @@ class DeadLettersOverHttpTests {
 
         private final List<AuditEvent> auditEvents = new CopyOnWriteArrayList<>();
         private final List<String> booked = new CopyOnWriteArrayList<>();
-        private final List<String> seen = new CopyOnWriteArrayList<>();
+        private final List<String> displayed = new CopyOnWriteArrayList<>();
         private volatile boolean booksOpen;
 
         @CausalListener(topic = "sales", name = "books", exactlyOnce = true)
@@ -102,8 +102,8 @@ class DeadLettersOverHttpTests {
         }
 
         @CausalListener(topic = "sales", name = "board")
-        void see(String sale) {
-            seen.add(sale);
+        void display(String sale) {
+            displayed.add(sale);
         }
 
         @EventListener

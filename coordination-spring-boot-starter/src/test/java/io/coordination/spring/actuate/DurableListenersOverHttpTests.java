@@ -44,13 +44,13 @@ class DurableListenersOverHttpTests {
     private static final String ALL_SHIPPING_DEAD_LETTERS = "{\"subscriber\": \"shipping\"}";
     private static final String RETIRE_SHIPPING = "{\"topic\": \"sales\", \"listener\": \"shipping\"}";
 
-    private final String database = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
-    private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();
+    private final String databaseUrl = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+    private final Deque<ConfigurableApplicationContext> runningContexts = new ArrayDeque<>();
     private ConfigurableApplicationContext web;
 
     @AfterEach
     void stopAll() {
-        running.forEach(ConfigurableApplicationContext::close);
+        runningContexts.forEach(ConfigurableApplicationContext::close);
     }
 
     @Test
@@ -210,7 +210,7 @@ class DurableListenersOverHttpTests {
             assertThat(page().path("durableListeners")).isNotEmpty();
         });
 
-        try (Connection connection = DriverManager.getConnection(database, "sa", "");
+        try (Connection connection = DriverManager.getConnection(databaseUrl, "sa", "");
                 Statement statement = connection.createStatement()) {
             statement.execute("set exclusive 1");
             JsonNode durable = get("coordination").path("durable");
@@ -252,10 +252,10 @@ class DurableListenersOverHttpTests {
     }
 
     private ConfigurableApplicationContext start(String node, String[] arguments, Class<?>... sources) {
-        running.push(new SpringApplicationBuilder(sources)
+        runningContexts.push(new SpringApplicationBuilder(sources)
                 .properties(
                         "server.port=0",
-                        "spring.datasource.url=" + database,
+                        "spring.datasource.url=" + databaseUrl,
                         "coordination.store=jdbc",
                         "coordination.node-id=" + node,
                         "coordination.peers.direct=false",
@@ -263,14 +263,14 @@ class DurableListenersOverHttpTests {
                         "coordination.messages.topics.returns.publish=durable",
                         "management.endpoints.web.exposure.include=*")
                 .run(arguments));
-        return running.element();
+        return runningContexts.element();
     }
 
     private static void publish(ConfigurableApplicationContext instance, String topic, int count) {
-        CrossInstanceSynchronizer messages = instance.getBean(CrossInstanceSynchronizer.class);
+        CrossInstanceSynchronizer synchronizer = instance.getBean(CrossInstanceSynchronizer.class);
         instance.getBean(TransactionTemplate.class)
                 .executeWithoutResult(transaction ->
-                        IntStream.range(0, count).forEach(number -> messages.publish(topic, "secret " + number)));
+                        IntStream.range(0, count).forEach(number -> synchronizer.publish(topic, "secret " + number)));
     }
 
     private static void failToShip(ConfigurableApplicationContext instance, int count) {
@@ -299,13 +299,13 @@ class DurableListenersOverHttpTests {
     }
 
     private int discard(String query) throws Exception {
-        return EndpointRequest.json(send("DELETE", "deadletters?" + query))
+        return EndpointRequest.readJson(send("DELETE", "deadletters?" + query))
                 .path("discarded")
                 .asInt();
     }
 
     private JsonNode get(String endpoint) throws Exception {
-        return EndpointRequest.json(send("GET", endpoint));
+        return EndpointRequest.readJson(send("GET", endpoint));
     }
 
     private JsonNode post(String endpoint, String body) throws Exception {

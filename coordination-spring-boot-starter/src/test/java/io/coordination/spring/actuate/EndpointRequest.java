@@ -17,7 +17,7 @@ final class EndpointRequest {
     private EndpointRequest() {}
 
     static JsonNode post(int port, String endpoint, String body) throws Exception {
-        return json(send(port, "POST", endpoint, body));
+        return readJson(send(port, "POST", endpoint, body));
     }
 
     static HttpResponse<String> send(int port, String method, String endpoint, String body) throws Exception {
@@ -30,7 +30,7 @@ final class EndpointRequest {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    static JsonNode json(HttpResponse<String> response) {
+    static JsonNode readJson(HttpResponse<String> response) {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return JsonMapper.shared().readTree(response.body());
     }

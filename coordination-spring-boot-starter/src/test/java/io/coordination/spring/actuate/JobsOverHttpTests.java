@@ -54,14 +54,14 @@ class JobsOverHttpTests {
                 List.of(Invoices.class, Billing.class),
                 "--coordination.page.actions=true",
                 "--management.endpoint.runjob.access=unrestricted");
-        JsonNode listed = awaitPage(web, page -> {
+        JsonNode overview = awaitPage(web, page -> {
             assertThat(page.at("/scheduledJobs/jobs").findValuesAsString("name"))
                     .containsExactly(NAME_WITH_MARKUP, "invoices");
             assertThat(page.at("/scheduledJobs/jobs").findValuesAsString("instances"))
                     .containsExactly("worker", "web, worker");
             assertThat(problemMessages(page)).isEmpty();
         });
-        JsonNode action = listed.at("/scheduledJobs/jobs/0/action");
+        JsonNode action = overview.at("/scheduledJobs/jobs/0/action");
         assertThat(runAction(web, ((ObjectNode) action.deepCopy()).put("token", "forged")))
                 .startsWith("Refused");
 
@@ -74,20 +74,22 @@ class JobsOverHttpTests {
                             .isEqualTo(expected));
         }
 
-        JsonNode failing = awaitPage(
+        JsonNode overviewAfterFailures = awaitPage(
                 web,
                 page -> assertThat(problemMessages(page))
                         .containsExactly("The job " + NAME_WITH_MARKUP + " has failed 3 times in a row."));
-        assertThat(failing.at("/problems/0/action")).isEqualTo(action);
-        assertThat(failing.at("/scheduledJobs/jobs/0/history").findValuesAsString("failure"))
+        assertThat(overviewAfterFailures.at("/problems/0/action")).isEqualTo(action);
+        assertThat(overviewAfterFailures.at("/scheduledJobs/jobs/0/history").findValuesAsString("failure"))
                 .containsExactlyElementsOf(Collections.nCopies(3, IllegalStateException.class.getName()));
-        assertThat(failing.at("/scheduledJobs/jobs/1").has("history")).isFalse();
+        assertThat(overviewAfterFailures.at("/scheduledJobs/jobs/1").has("history"))
+                .isFalse();
         assertThat(gauge(worker, "failures")).isEqualTo(3);
         assertThat(gauge(worker, "last.success")).isNaN();
 
         worker.getBean(Billing.class).repair();
-        assertThat(run(worker, "billing").path("requested").asBoolean()).isFalse();
-        assertThat(run(worker, NAME_WITH_MARKUP).path("requested").asBoolean()).isTrue();
+        assertThat(requestRun(worker, "billing").path("requested").asBoolean()).isFalse();
+        assertThat(requestRun(worker, NAME_WITH_MARKUP).path("requested").asBoolean())
+                .isTrue();
 
         awaitPage(web, page -> assertThat(problemMessages(page)).isEmpty());
         eventually(() -> assertThat(get(worker, "coordination?name=billing").at("/scheduledJobs/jobs"))
@@ -125,10 +127,10 @@ class JobsOverHttpTests {
                             firing -> {});
         }
 
-        JsonNode listed = awaitPage(
+        JsonNode overview = awaitPage(
                 web, page -> assertThat(page.at("/scheduledJobs/jobs")).hasSize(500));
-        assertThat(listed.at("/scheduledJobs/complete").asBoolean()).isTrue();
-        assertThat(listed.findValues("action")).allMatch(JsonNode::isNull);
+        assertThat(overview.at("/scheduledJobs/complete").asBoolean()).isTrue();
+        assertThat(overview.findValues("action")).allMatch(JsonNode::isNull);
         JsonNode section = get(worker, "coordination").path("scheduledJobs");
         assertThat(section.path("total").asInt()).isEqualTo(500);
         assertThat(section.path("jobs")).hasSize(100);
@@ -184,12 +186,12 @@ class JobsOverHttpTests {
                 .asString();
     }
 
-    private static JsonNode run(ConfigurableApplicationContext instance, String job) throws Exception {
+    private static JsonNode requestRun(ConfigurableApplicationContext instance, String job) throws Exception {
         return EndpointRequest.post(port(instance), "runjob", "{\"name\": \"" + job + "\"}");
     }
 
     private static JsonNode get(ConfigurableApplicationContext instance, String endpoint) throws Exception {
-        return EndpointRequest.json(EndpointRequest.send(port(instance), "GET", endpoint, ""));
+        return EndpointRequest.readJson(EndpointRequest.send(port(instance), "GET", endpoint, ""));
     }
 
     private static int port(ConfigurableApplicationContext instance) {

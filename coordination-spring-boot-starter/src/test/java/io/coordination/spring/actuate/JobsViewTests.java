@@ -19,7 +19,7 @@ class JobsViewTests {
     private final JobsView view = new JobsView(instance.jobs, instance.time, true);
 
     @Test
-    void onlyChangedHistoriesAndSmallBatchAreReread() {
+    void unchangedHistoriesAreMostlyServedFromCache() {
         IntStream.range(100, 200).forEach(number -> instance.add("job-" + number, SUCCESS));
         instance.time.advance(Duration.ofSeconds(1));
         JobsQuery query = new JobsQuery(instance.jobs);

@@ -126,10 +126,10 @@ class MessagesOverHttpTests {
     void healthDescribesMessagingStateAndStaysUp() throws Exception {
         assertThat(health()).isEqualTo("joined");
 
-        synchronizer.setStatus(FakeSynchronizer.status(State.JOINING));
+        synchronizer.setStatus(FakeSynchronizer.emptyStatus(State.JOINING));
         assertThat(health()).startsWith("joining: it is finding its starting position");
 
-        synchronizer.setStatus(FakeSynchronizer.status(State.RESYNCING));
+        synchronizer.setStatus(FakeSynchronizer.emptyStatus(State.RESYNCING));
         assertThat(health()).startsWith("resyncing: it has missed messages that are no longer kept");
 
         synchronizer.setStatus(status(State.JOINED, new MemberProgress(BOX_C, true, false, 5, 5)));

@@ -63,7 +63,7 @@ class OperationHistoryTests {
     }
 
     @Test
-    void timesAreGroupedByNameAndCountOnlyStartedOperations() {
+    void durationsOfStartedOperationsAreGroupedByName() {
         OperationHistory largeHistory = new OperationHistory();
         IntStream.rangeClosed(1, 100).forEach(i -> largeHistory.settled(succeeded("ship", "" + i, i)));
         largeHistory.settled(succeeded("pack", "p", 4));

@@ -165,7 +165,7 @@ class OperationsOverHttpTests {
     }
 
     @Test
-    void healthIsOutOfServiceOnlyWhileAbandonedOperationsBlockOthers() throws Exception {
+    void healthIsOutOfServiceWhileQueueIsBlocked() throws Exception {
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch proceed = new CountDownLatch(1);
         OperationHandle<String> stuck = operations.submit(uninterruptible("stuck", started, proceed));

@@ -46,7 +46,7 @@ class StuckOperationsOverHttpTests {
     private static EmbeddedPostgres database;
 
     private final String application = "shop-" + UUID.randomUUID();
-    private final Wire wire = new Wire(0, database.getPort());
+    private final Wire databaseProxy = new Wire(0, database.getPort());
     private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();
     private final List<String> refunded = new CopyOnWriteArrayList<>();
     private volatile boolean isBankDown = true;
@@ -64,9 +64,9 @@ class StuckOperationsOverHttpTests {
 
     @AfterEach
     void stopAll() {
-        wire.heal();
+        databaseProxy.heal();
         running.forEach(ConfigurableApplicationContext::close);
-        wire.close();
+        databaseProxy.close();
     }
 
     @Test
@@ -221,7 +221,7 @@ class StuckOperationsOverHttpTests {
         });
         assertThat(send("DELETE", "stuckoperations?id=1").statusCode()).isEqualTo(405);
 
-        wire.silence(true, true);
+        databaseProxy.silence(true, true);
 
         JsonNode section = get("coordination").path("durableOperations");
         assertThat(section.path("problem").asString()).startsWith("The database");
@@ -229,7 +229,7 @@ class StuckOperationsOverHttpTests {
         assertThat(problemMessages()).hasSize(2).contains("web cannot read the journal of durable operations.");
         assertThat(gauges()).containsExactly(1.0, 1.0, 0.0);
 
-        wire.heal();
+        databaseProxy.heal();
         eventually(() -> assertThat(problemMessages()).hasSize(1));
     }
 
@@ -238,7 +238,8 @@ class StuckOperationsOverHttpTests {
                 .properties(
                         "server.port=0",
                         "spring.application.name=" + application,
-                        "spring.datasource.url=jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres",
+                        "spring.datasource.url=jdbc:postgresql://localhost:" + databaseProxy.port()
+                                + "/postgres?user=postgres",
                         "coordination.jdbc.initialize-schema=always",
                         "coordination.node-id=" + node,
                         "coordination.operations.durable.retry-backoff=1h",
@@ -296,11 +297,11 @@ class StuckOperationsOverHttpTests {
     }
 
     private JsonNode resolve(String id) throws Exception {
-        return EndpointRequest.json(send("DELETE", "stuckoperations?id=" + id));
+        return EndpointRequest.readJson(send("DELETE", "stuckoperations?id=" + id));
     }
 
     private JsonNode get(String endpoint) throws Exception {
-        return EndpointRequest.json(send("GET", endpoint));
+        return EndpointRequest.readJson(send("GET", endpoint));
     }
 
     private HttpResponse<String> send(String method, String endpoint) throws Exception {

@@ -34,7 +34,7 @@ public final class VirtualTimeJobs implements JobStore {
     private volatile boolean storeUnavailable;
 
     /** Adds a job. Its first run is due immediately and starts when the time is advanced. */
-    public JobRegistry.Registration add(String name, JobCallResult ending) {
+    public JobRegistry.Registration add(String name, JobCallResult result) {
         return jobs.add(
                 name,
                 JobSettings.of(Duration.ofSeconds(30)),
@@ -42,7 +42,7 @@ public final class VirtualTimeJobs implements JobStore {
                 Duration.ZERO,
                 firing -> {
                     Object unusedTick = firing.begin(new HoldLimits(Duration.ZERO, Duration.ofMinutes(10), false));
-                    Object unused = firing.end(ending);
+                    Object unused = firing.end(result);
                 });
     }
 

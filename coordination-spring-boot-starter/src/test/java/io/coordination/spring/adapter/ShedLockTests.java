@@ -97,7 +97,7 @@ class ShedLockTests {
     }
 
     @Test
-    void sideBySideModeIsExclusiveWithOldAndNewLocks() {
+    void sideBySideModeExcludesOldAndNewLockHolders() {
         Invoices sideBySide = start("POSTGRESQL", BeforeMigration.class, "--coordination.side-by-side=true");
         assertMutuallyExclusive(start("POSTGRESQL", BeforeMigration.class), sideBySide);
         assertMutuallyExclusive(sideBySide, start("POSTGRESQL", AfterMigration.class));
@@ -109,31 +109,32 @@ class ShedLockTests {
         LockProvider inner = configuration -> Optional.of(() -> {});
         LockProvider wrapped = (LockProvider) postProcessor.postProcessAfterInitialization(inner, "inner");
         LockProvider outer = configuration -> wrapped.lock(configuration);
-        assertThat(((LockProvider) postProcessor.postProcessAfterInitialization(outer, "outer")).lock(minutes(0, 1)))
+        assertThat(((LockProvider) postProcessor.postProcessAfterInitialization(outer, "outer"))
+                        .lock(lockConfiguration(0, 1)))
                 .isPresent();
-        assertThat(provider.lock(minutes(0, 1))).isEmpty();
+        assertThat(provider.lock(lockConfiguration(0, 1))).isEmpty();
     }
 
-    private static LockConfiguration minutes(int atLeast, int atMost) {
+    private static LockConfiguration lockConfiguration(int atLeast, int atMost) {
         return new LockConfiguration(Instant.now(), "job", Duration.ofMinutes(atMost), Duration.ofMinutes(atLeast));
     }
 
     private void assertFreeAfter(int minutes) {
         time.advance(Duration.ofMinutes(minutes).minusSeconds(1));
-        assertThat(provider.lock(minutes(0, 1))).isEmpty();
+        assertThat(provider.lock(lockConfiguration(0, 1))).isEmpty();
         time.advance(Duration.ofSeconds(2));
-        assertThat(provider.lock(minutes(0, 1))).isPresent();
+        assertThat(provider.lock(lockConfiguration(0, 1))).isPresent();
     }
 
     @Test
     void lockIsKeptUntilLockAtLeastFor() {
-        provider.lock(minutes(5, 60)).orElseThrow().unlock();
+        provider.lock(lockConfiguration(5, 60)).orElseThrow().unlock();
         assertFreeAfter(5);
     }
 
     @Test
     void lockExpiresAtLockAtMostForAndCannotBeExtended() {
-        SimpleLock expired = provider.lock(minutes(0, 60)).orElseThrow();
+        SimpleLock expired = provider.lock(lockConfiguration(0, 60)).orElseThrow();
         FencingToken token = provider.lease("job").orElseThrow().token();
         assertFreeAfter(60);
         assertThat(expired.extend(Duration.ofHours(1), Duration.ZERO)).isEmpty();
@@ -157,7 +158,7 @@ class ShedLockTests {
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
     void extensionIsMeasuredFromNow(int minutes) {
-        SimpleLock lock = provider.lock(minutes(0, 10)).orElseThrow();
+        SimpleLock lock = provider.lock(lockConfiguration(0, 10)).orElseThrow();
         time.advance(Duration.ofMinutes(4));
         assertThat(lock.extend(Duration.ofMinutes(minutes), Duration.ZERO)).isPresent();
         assertFreeAfter(minutes);
@@ -165,7 +166,7 @@ class ShedLockTests {
 
     @Test
     void extensionReplacesTheMinimumHold() {
-        provider.lock(minutes(9, 10))
+        provider.lock(lockConfiguration(9, 10))
                 .orElseThrow()
                 .extend(Duration.ofMinutes(10), Duration.ofMinutes(2))
                 .orElseThrow()

@@ -175,7 +175,7 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void sideBySideModeIsExclusiveWithOldAndNewLocks() throws InterruptedException {
+    void sideBySideModeExcludesOldAndNewLockHolders() throws InterruptedException {
         LockRegistry<?> sideBySide = start("POSTGRESQL", BeforeMigration.class, "--coordination.side-by-side=true")
                 .getBean(LockRegistry.class);
         assertThat(sideBySide.obtain("7")).isSameAs(sideBySide.obtain("7"));
@@ -264,7 +264,7 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void failedReentryNeedsNoUnlockBeforeLockingAgain() {
+    void lockCanBeReacquiredAfterFailedReentry() {
         lock.lock();
         assertThat(locks.revoke(Resource.of("orders", "7"))).isPresent();
         assertThat(lock.tryLock()).isFalse();

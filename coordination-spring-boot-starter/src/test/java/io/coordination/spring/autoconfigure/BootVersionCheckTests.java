@@ -18,7 +18,7 @@ class BootVersionCheckTests {
 
     @ParameterizedTest
     @CsvSource({"2.7.18, Spring Boot", "2.1.0.RELEASE, Spring Boot", "3.4.13, Spring Boot", "5.0.0-M1, the starter"})
-    void unsupportedVersionIsRejectedInOneSentence(String version, String componentToUpdate) {
+    void unsupportedVersionIsRejectedWithClearMessage(String version, String componentToUpdate) {
         Throwable failure = catchThrowable(() -> BootVersionCheck.check(version));
 
         assertThat(new CoordinationFailureAnalyzer().analyze(failure).getDescription())
@@ -45,7 +45,7 @@ class BootVersionCheckTests {
     }
 
     @Test
-    void everyApplicationIsChecked() {
+    void checkIsRegisteredAsInitializer() {
         assertThat(new SpringApplication().getInitializers()).hasAtLeastOneElementOfType(BootVersionCheck.class);
     }
 }

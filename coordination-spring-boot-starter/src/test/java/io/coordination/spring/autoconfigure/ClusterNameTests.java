@@ -44,7 +44,7 @@ class ClusterNameTests {
     }
 
     @Test
-    void emptyJdbcApplicationLogsAWarningDespiteAName(CapturedOutput output, @TempDir Path folder) {
+    void emptyJdbcApplicationPropertyLogsAWarning(CapturedOutput output, @TempDir Path folder) {
         start(
                 "coordination.store=jdbc",
                 "spring.application.name=shop",

@@ -299,7 +299,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void defaultStoreLogsOneSingleJvmWarning(CapturedOutput output) {
+    void defaultStoreWarnsOnceAboutSingleJvmScope(CapturedOutput output) {
         contextRunner.run(context -> assertThat(output.toString().lines().filter(line -> line.contains("WARN")))
                 .singleElement()
                 .asString()

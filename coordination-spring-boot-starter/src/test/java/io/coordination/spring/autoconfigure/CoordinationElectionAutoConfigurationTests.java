@@ -61,7 +61,7 @@ class CoordinationElectionAutoConfigurationTests {
     }
 
     @Test
-    void singleInstanceLeadsAndReportsEveryGroup() {
+    void singleInstanceBecomesLeaderAndReportsItsGroups() {
         contextRunner.run(context -> {
             InstanceCoordinator coordinator = awaitLeader(context);
             String term = coordinator.leadership("expiry").orElseThrow().term().toString();
@@ -269,20 +269,20 @@ class CoordinationElectionAutoConfigurationTests {
     static class InvalidLeaderMethods {
 
         @LeaderOnly("expirry")
-        public void misspelled() {}
+        public void misspelledGroup() {}
 
         @LeaderOnly("expiry")
         @WithLock("seat")
-        public CompletionStage<Void> later() {
+        public CompletionStage<Void> returnsStage() {
             return CompletableFuture.completedFuture(null);
         }
 
         @LeaderOnly("expiry")
-        public int count() {
+        public int returnsInt() {
             return 0;
         }
 
         @LeaderOnly("expiry")
-        public final void fixed() {}
+        public final void finalMethod() {}
     }
 }

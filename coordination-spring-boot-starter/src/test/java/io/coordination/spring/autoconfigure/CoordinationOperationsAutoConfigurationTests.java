@@ -169,7 +169,7 @@ class CoordinationOperationsAutoConfigurationTests {
     @Test
     void customContextPropagatorRunsInsideBuiltInOnes() {
         contextRunner
-                .withUserConfiguration(CustomSurroundingsConfiguration.class)
+                .withUserConfiguration(CustomContextPropagatorConfiguration.class)
                 .run(applicationContext -> {
                     applicationContext
                             .getBean(AtomicOperationExecutor.class)
@@ -318,7 +318,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void shutdownTimeoutLongerThanThePhaseLogsAWarning(CapturedOutput output) {
+    void shutdownTimeoutLongerThanPhaseTimeoutLogsWarning(CapturedOutput output) {
         contextRunner
                 .withPropertyValues(
                         "coordination.operations.shutdown.timeout=11s",
@@ -377,7 +377,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class CustomSurroundingsConfiguration {
+    static class CustomContextPropagatorConfiguration {
 
         @Bean
         LogKeyRecorder logKeyRecorder() {

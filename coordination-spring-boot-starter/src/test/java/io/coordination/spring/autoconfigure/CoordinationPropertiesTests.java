@@ -145,7 +145,7 @@ class CoordinationPropertiesTests {
     }
 
     @Test
-    void nearestMatchOfEveryPropertyIsItself() {
+    void everyValidPropertyNameIsItsOwnClosestMatch() {
         assertThat(new ConfigurationMetadata().propertiesWithMapsExpanded().keySet())
                 .filteredOn(name -> name.startsWith("coordination."))
                 .map(name -> name.replace("<name>", "seat").replaceFirst("peers.members$", "peers.members.box-a"))

@@ -65,22 +65,22 @@ class DataSourcesTests {
                     TransactionAutoConfiguration.class));
 
     @Test
-    void guardStatesAndInboxJoinApplicationTransactions() {
+    void fencingStateAndInboxJoinApplicationTransaction() {
         contextRunner.run(applicationContext -> {
             TransactionTemplate transaction =
                     new TransactionTemplate(applicationContext.getBean(PlatformTransactionManager.class));
             transaction.executeWithoutResult(status -> {
-                useGuardStatesAndInbox(applicationContext);
+                useFencingStateAndInbox(applicationContext);
                 status.setRollbackOnly();
             });
             assertThat(rowCount(applicationDataSource)).isZero();
 
-            transaction.executeWithoutResult(status -> useGuardStatesAndInbox(applicationContext));
+            transaction.executeWithoutResult(status -> useFencingStateAndInbox(applicationContext));
             assertThat(rowCount(applicationDataSource)).isEqualTo(3);
         });
     }
 
-    private static void useGuardStatesAndInbox(ApplicationContext applicationContext) {
+    private static void useFencingStateAndInbox(ApplicationContext applicationContext) {
         applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7));
         pay(applicationContext.getBean(SharedStates.class));
         assertThatCode(() -> applicationContext
@@ -99,7 +99,7 @@ class DataSourcesTests {
     }
 
     @Test
-    void guardAlsoWorksInTheLockDatabase() {
+    void fencingGuardAlsoWorksInTheLockDatabase() {
         contextRunner.run(applicationContext -> {
             new TransactionTemplate(new JdbcTransactionManager(lockDataSource))
                     .executeWithoutResult(status ->
@@ -165,8 +165,8 @@ class DataSourcesTests {
     }
 
     private static JdbcDataSource h2DataSource() {
-        JdbcDataSource h2DataSource = new JdbcDataSource();
-        h2DataSource.setURL("jdbc:h2:mem:" + UUID.randomUUID() + URL_SETTINGS);
-        return h2DataSource;
+        JdbcDataSource dataSource = new JdbcDataSource();
+        dataSource.setURL("jdbc:h2:mem:" + UUID.randomUUID() + URL_SETTINGS);
+        return dataSource;
     }
 }

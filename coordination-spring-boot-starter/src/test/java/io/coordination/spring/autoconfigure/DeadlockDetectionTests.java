@@ -56,7 +56,7 @@ class DeadlockDetectionTests {
     }
 
     @Test
-    void pageShowsResolvedDeadlock() {
+    void dashboardShowsResolvedDeadlock() {
         ApplicationContext instance = instances.start(
                 "H2", List.of(BankApplication.class), "--management.endpoints.web.exposure.include=coordinationpage");
 

@@ -87,7 +87,7 @@ class DurableTopicsAutoConfigurationTests {
 
     record Order(int id, int step) {}
 
-    static class Shipping {
+    static class ShippingListener {
 
         final List<Order> shipped = new CopyOnWriteArrayList<>();
 
@@ -113,14 +113,14 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void keysAreHandledInParallelAndEachInOrder() {
-        contextRunner.withBean(Shipping.class).run(applicationContext -> {
+    void keysAreHandledInParallelWithOrderPreservedPerKey() {
+        contextRunner.withBean(ShippingListener.class).run(applicationContext -> {
             List<Order> orders = IntStream.range(0, 40)
                     .mapToObj(number -> new Order(number % 4, number / 4))
                     .toList();
-            orders.forEach(order -> messages(applicationContext).publish("sales", order));
+            orders.forEach(order -> synchronizer(applicationContext).publish("sales", order));
 
-            List<Order> shipped = applicationContext.getBean(Shipping.class).shipped;
+            List<Order> shipped = applicationContext.getBean(ShippingListener.class).shipped;
             eventually(() -> assertThat(shipped).hasSameSizeAs(orders));
             assertThat(shipped.stream().collect(Collectors.groupingBy(Order::id)))
                     .isEqualTo(orders.stream().collect(Collectors.groupingBy(Order::id)));
@@ -144,11 +144,11 @@ class DurableTopicsAutoConfigurationTests {
         shopRunner.run(first -> {
             first.pause();
             shopRunner.withPropertyValues("coordination.node-id=box-b").run(second -> {
-                messages(second).publish("sales", "during the pause");
+                synchronizer(second).publish("sales", "during the pause");
                 assertHandledOnly(second, "during the pause");
             });
             first.restart();
-            messages(first).publish("sales", "after the pause");
+            synchronizer(first).publish("sales", "after the pause");
             assertHandledOnly(first, "after the pause");
         });
     }
@@ -217,7 +217,7 @@ class DurableTopicsAutoConfigurationTests {
         void keyOnly(String order) {}
 
         @CausalListener(topic = "sales", oncePerApplication = true, exactlyOnce = true)
-        void both(String order) {}
+        void conflictingAttributes(String order) {}
 
         @CausalListener(topic = "sales", oncePerApplication = true, key = "#ordr.id")
         void typo(Order order) {}
@@ -237,7 +237,7 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void missingTablesAreLoggedAndOldBehaviorIsKept(CapturedOutput output) {
+    void missingTablesAreLoggedAndListenersUseOutboxOnly(CapturedOutput output) {
         createPreviousReleaseTables();
         adminJdbc.execute(
                 "create user shop password 'shop'; grant select, insert, update, delete on coordination_outbox to shop");
@@ -256,7 +256,7 @@ class DurableTopicsAutoConfigurationTests {
 
         assertThat(output).containsOnlyOnce("R__coordination_tables.sql");
         restrictedRunner
-                .withBean(Shipping.class)
+                .withBean(ShippingListener.class)
                 .run(applicationContext ->
                         assertThat(applicationContext).getFailure().hasMessageContaining("R__coordination_tables.sql"));
     }
@@ -336,8 +336,8 @@ class DurableTopicsAutoConfigurationTests {
                 .withPropertyValues("coordination.messages.window=8")
                 .run(applicationContext -> {
                     for (int number = 0; number < 200; number++) {
-                        messages(applicationContext).publish("sales", "order");
-                        messages(applicationContext).publish("prices", "tea");
+                        synchronizer(applicationContext).publish("sales", "order");
+                        synchronizer(applicationContext).publish("prices", "tea");
                     }
 
                     eventually(() -> assertThat(applicationContext.getBean(StuckListeners.class).prices)
@@ -346,11 +346,11 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void listenerReceivesMessagesFromInstanceWithoutLog() {
+    void listenerReceivesMessagesFromInstanceWithoutTopicTables() {
         ConfigurableApplicationContext first =
-                instances.start("H2", List.of(Application.class, Shipping.class), DURABLE_TOPIC_ARGUMENT);
+                instances.start("H2", List.of(Application.class, ShippingListener.class), DURABLE_TOPIC_ARGUMENT);
         ConfigurableApplicationContext second =
-                instances.start("H2", List.of(Application.class, Shipping.class), DURABLE_TOPIC_ARGUMENT);
+                instances.start("H2", List.of(Application.class, ShippingListener.class), DURABLE_TOPIC_ARGUMENT);
         ConfigurableApplicationContext withoutTables = instances.start(
                 "H2",
                 List.of(Application.class),
@@ -360,15 +360,17 @@ class DurableTopicsAutoConfigurationTests {
                 IntStream.range(0, 30).mapToObj(number -> new Order(number, 0)).toList();
         Stream.of(first, second)
                 .forEach(instance -> IntStream.range(0, 4)
-                        .forEach(
-                                i -> instance.getBean(Shipping.class).allStarted.countDown()));
+                        .forEach(i -> instance.getBean(ShippingListener.class)
+                                .allStarted
+                                .countDown()));
 
         orders.forEach(order -> publishUntilHandled(order.id() % 2 == 0 ? withoutTables : first, order));
 
         eventually(() -> assertThat(first.getBean(DurableListeners.class).backlogs())
                 .extracting(ListenerBacklog::messages)
                 .containsExactly(0L));
-        assertThat(Stream.of(first, second).flatMap(instance -> instance.getBean(Shipping.class).shipped.stream()))
+        assertThat(Stream.of(first, second)
+                        .flatMap(instance -> instance.getBean(ShippingListener.class).shipped.stream()))
                 .containsExactlyInAnyOrderElementsOf(orders);
     }
 
@@ -377,13 +379,13 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     private static void publishUntilHandled(ApplicationContext application, Object payload) {
-        messages(application)
+        synchronizer(application)
                 .publish("sales", payload, PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                 .toCompletableFuture()
                 .join();
     }
 
-    private static CrossInstanceSynchronizer messages(ApplicationContext application) {
+    private static CrossInstanceSynchronizer synchronizer(ApplicationContext application) {
         return application.getBean(CrossInstanceSynchronizer.class);
     }
 }

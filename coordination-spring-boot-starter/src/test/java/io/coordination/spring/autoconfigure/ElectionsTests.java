@@ -45,7 +45,7 @@ class ElectionsTests {
         return instances.instance(node).getBean(InstanceCoordinator.class);
     }
 
-    private LeaderService work(String node) {
+    private LeaderService leaderService(String node) {
         return instances.instance(node).getBean(LeaderService.class);
     }
 
@@ -76,13 +76,13 @@ class ElectionsTests {
         Leader leader = awaitLeader();
         assertThat(leader.process().nodeId()).isEqualTo("box-b");
         for (String node : Instances.VOTERS) {
-            work(node).runOrSkip();
-            assertThat(work(node).terms())
+            leaderService(node).runOrSkip();
+            assertThat(leaderService(node).terms())
                     .hasSize(node.equals("box-b") ? 1 : 0)
                     .allSatisfy(term -> assertThat(term).isEqualTo(leader.term().toString()));
         }
-        assertThat(work("box-b").runOrFail()).isEqualTo("done");
-        assertThat(catchThrowable(() -> work("box-a").runOrFail()))
+        assertThat(leaderService("box-b").runOrFail()).isEqualTo("done");
+        assertThat(catchThrowable(() -> leaderService("box-a").runOrFail()))
                 .isInstanceOf(NotLeaderException.class)
                 .hasMessageContaining(leader.process().toString());
     }
@@ -109,9 +109,9 @@ class ElectionsTests {
                 .isSorted()
                 .doesNotHaveDuplicates();
         await().untilAsserted(() -> {
-            assertThat(work(successor).events())
+            assertThat(leaderService(successor).events())
                     .containsSubsequence("granted " + second.term(), "revoked " + second.term());
-            assertThat(work(fourth.process().nodeId()).events())
+            assertThat(leaderService(fourth.process().nodeId()).events())
                     .containsSubsequence("leader " + second, "leader " + third, "leader " + fourth);
         });
     }

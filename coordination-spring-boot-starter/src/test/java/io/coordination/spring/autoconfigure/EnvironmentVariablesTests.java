@@ -77,7 +77,7 @@ class EnvironmentVariablesTests {
         assertThat(store.leases.remove(name)).hasSeconds(77);
         assertThat(store.leases.remove("other")).hasSeconds(30);
 
-        assertThat(options(application(yaml, variable), name))
+        assertThat(optionsOf(application(yaml, variable), name))
                 .extracting(LockOptions::lease, LockOptions::maximumHold)
                 .containsExactly(ofSeconds(77), ofSeconds(180));
     }
@@ -91,7 +91,7 @@ class EnvironmentVariablesTests {
                 LOCKS_PREFIX + "SEND_INVOICES_MINIMUM_HOLD=2 s",
                 LOCKS_PREFIX + "SEND_INVOICES_PERMITS=3");
 
-        assertThat(options(application, "send-invoices"))
+        assertThat(optionsOf(application, "send-invoices"))
                 .isEqualTo(LockOptions.defaults()
                         .withLease(ofSeconds(5))
                         .withRenew(false)
@@ -99,7 +99,7 @@ class EnvironmentVariablesTests {
                         .withMaximumHold(ofSeconds(8))
                         .withMinimumHold(ofSeconds(2))
                         .withPermits(3));
-        assertThat(options(application, "sendInvoices")).isEqualTo(LockOptions.defaults());
+        assertThat(optionsOf(application, "sendInvoices")).isEqualTo(LockOptions.defaults());
     }
 
     @Test
@@ -108,7 +108,7 @@ class EnvironmentVariablesTests {
                         "", LOCKS_PREFIX + "SEND_INVOICES_LEASE=7s", LOCKS_PREFIX + "SEND_INVOICES_WAITATMOST=8s")
                 .withPropertyValues("coordination.locks.names.send-invoices.lease=9s");
 
-        assertThat(options(application, "send-invoices"))
+        assertThat(optionsOf(application, "send-invoices"))
                 .extracting(LockOptions::lease, LockOptions::waitAtMost)
                 .containsExactly(ofSeconds(9), ofSeconds(8));
     }
@@ -117,8 +117,8 @@ class EnvironmentVariablesTests {
     void variableWithDotsMatchesExactName() {
         var application = application("", "coordination.locks.names.sendInvoices.lease=7s");
 
-        assertThat(options(application, "sendInvoices").lease()).hasSeconds(7);
-        assertThat(options(application, "send-invoices").lease()).hasSeconds(30);
+        assertThat(optionsOf(application, "sendInvoices").lease()).hasSeconds(7);
+        assertThat(optionsOf(application, "send-invoices").lease()).hasSeconds(30);
     }
 
     @Test
@@ -164,7 +164,7 @@ class EnvironmentVariablesTests {
         var application = application(
                 "coordination.locks.names.seat.lease: ${" + LOCKS_PREFIX + "SEAT_TTL}", LOCKS_PREFIX + "SEAT_TTL=7s");
 
-        assertThat(options(application, "seat").lease()).hasSeconds(7);
+        assertThat(optionsOf(application, "seat").lease()).hasSeconds(7);
     }
 
     @Test
@@ -272,7 +272,7 @@ class EnvironmentVariablesTests {
         return application.withBean(LeaseStore.class, () -> store);
     }
 
-    private static LockOptions options(ApplicationContextRunner application, String name) {
+    private static LockOptions optionsOf(ApplicationContextRunner application, String name) {
         LockOptions[] options = new LockOptions[1];
         application.run(applicationContext -> options[0] =
                 applicationContext.getBean(DistributedLockManager.class).optionsFor(Resource.named(name)));

@@ -56,20 +56,20 @@ class InFlightWorkAtShutdownTests {
 
     @ParameterizedTest
     @EnumSource
-    void inFlightWorkCompletesNormally(WorkType work) throws Exception {
+    void inFlightWorkCompletesNormally(WorkType workType) throws Exception {
         ConfigurableApplicationContext app = SpringApplication.run(
                 App.class,
-                "--work=" + work,
+                "--work=" + workType,
                 "--server.port=0",
                 "--spring.main.banner-mode=off",
                 "--spring.datasource.generate-unique-name=true",
                 "--coordination.store=jdbc",
-                "--spring.task.execution.shutdown.await-termination=" + (work == WorkType.AWAITED_TASK),
+                "--spring.task.execution.shutdown.await-termination=" + (workType == WorkType.AWAITED_TASK),
                 "--spring.task.execution.shutdown.await-termination-period=60s",
-                "--spring.task.scheduling.shutdown.await-termination=" + (work == WorkType.AWAITED_JOB),
+                "--spring.task.scheduling.shutdown.await-termination=" + (workType == WorkType.AWAITED_JOB),
                 "--spring.task.scheduling.shutdown.await-termination-period=60s");
         InFlightTask task = app.getBean(InFlightTask.class);
-        switch (work) {
+        switch (workType) {
             case REQUEST -> {
                 int port = ((WebServerApplicationContext) app).getWebServer().getPort();
                 HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/task"))
@@ -154,12 +154,12 @@ class InFlightWorkAtShutdownTests {
 
         final Thread thread;
         private final InFlightTask task;
-        private final WorkType work;
+        private final WorkType workType;
         private volatile boolean isRunning;
 
-        Poller(InFlightTask task, WorkType work) {
+        Poller(InFlightTask task, WorkType workType) {
             this.task = task;
-            this.work = work;
+            this.workType = workType;
             this.thread = new Thread(task::run);
         }
 
@@ -172,7 +172,7 @@ class InFlightWorkAtShutdownTests {
         public void stop() {
             isRunning = false;
             task.proceed.countDown();
-            if (work == WorkType.ADAPTER) {
+            if (workType == WorkType.ADAPTER) {
                 close();
             }
         }
@@ -193,7 +193,7 @@ class InFlightWorkAtShutdownTests {
 
         @Override
         public int getPhase() {
-            return work.phase;
+            return workType.phase;
         }
     }
 }

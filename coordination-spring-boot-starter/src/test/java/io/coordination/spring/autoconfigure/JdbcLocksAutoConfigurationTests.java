@@ -136,7 +136,7 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void leaseHolderLeadsWithoutListedMembers() {
+    void leaderIsElectedWithoutMemberList() {
         contextRunner
                 .withPropertyValues(urlProperty("leads"), "coordination.election.groups.expiry.priority=1")
                 .run(app -> Awaitility.await()

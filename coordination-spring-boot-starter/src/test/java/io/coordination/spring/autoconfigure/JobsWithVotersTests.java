@@ -29,7 +29,7 @@ class JobsWithVotersTests {
     private static final Queue<Instant> TICKS = new ConcurrentLinkedQueue<>();
 
     @Test
-    void ticksRunOnceAndHistorySurvivesRollingRestart() {
+    void eachTickRunsOnceAndHistorySurvivesRollingRestart() {
         try (Instances instances =
                 new Instances(Application.class, WebApplicationType.NONE, "--spring.main.lazy-initialization=true")) {
             instances.start("box-a", "--jobs=true");

@@ -31,10 +31,10 @@ class LinkAuthenticationTests {
     @BeforeAll
     static void createCertificates() throws Exception {
         certificates = new Certificates(folder);
-        KeyStore trustedKey = certificates.key("ours");
+        KeyStore trustedKey = certificates.generateKey("ours");
         certificates.saveTrustStore("trust-ours", Certificates.createTrustStore(trustedKey));
         certificates.saveTrustStore(
-                "trust-theirs", Certificates.createTrustStore(trustedKey, certificates.key("theirs")));
+                "trust-theirs", Certificates.createTrustStore(trustedKey, certificates.generateKey("theirs")));
     }
 
     @ParameterizedTest

@@ -123,7 +123,7 @@ class LocksAtShutdownTests {
         CountDownLatch checked = new CountDownLatch(1);
 
         app.getBean(AtomicOperationExecutor.class)
-                .submit(Operation.of("export", body -> {
+                .submit(Operation.of("export", operationContext -> {
                             app.close();
                             // Closing has cancelled this operation
                             Thread.interrupted();
@@ -157,7 +157,7 @@ class LocksAtShutdownTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"Lettuce", "a subclass of Jedis"})
-    void jobOutlastingAllPhasesRenewsAndReleasesItsLease(String client) throws Exception {
+    void leaseIsRenewedAndReleasedAfterLastShutdownPhase(String client) throws Exception {
         RedisConnectionFactory redis = client.equals("Lettuce")
                 ? lettuceConnectionFactory()
                 : new JedisConnectionFactory(new RedisStandaloneConfiguration("localhost", port)) {};

@@ -65,7 +65,7 @@ class NodeIdClaimTests {
     }
 
     @Test
-    void concurrentlyStartingContainersGetLowestNumbers() {
+    void concurrentContainersGetLowestNodeIdSuffixes() {
         List<CompletableFuture<String>> names = Stream.generate(
                         () -> CompletableFuture.supplyAsync(() -> claimName(containerHostNames("host")), executor))
                 .limit(4)
@@ -124,7 +124,7 @@ class NodeIdClaimTests {
     }
 
     @Test
-    void onlyLocalhostGetsRandomNumberWithoutStore() {
+    void onlyLocalhostGetsRandomSuffixWhenStoreIsDown() {
         JdbcRegistry unavailable = new JdbcRegistry(
                 new DriverManagerDataSource("jdbc:h2:mem:absent;IFEXISTS=TRUE"),
                 new LockTable(LockTable.DEFAULT_NAME),

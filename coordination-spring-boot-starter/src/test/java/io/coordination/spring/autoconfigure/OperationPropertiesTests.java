@@ -117,7 +117,7 @@ class OperationPropertiesTests {
     }
 
     @Test
-    void criticalReservationMustNotFillTheQueue(CapturedOutput output) {
+    void criticalReservationMustBeLessThanQueueCapacity(CapturedOutput output) {
         assertStartupFails(Map.of("queue-capacity", "10", "reserved-for-critical", "10"));
 
         assertThat(output)

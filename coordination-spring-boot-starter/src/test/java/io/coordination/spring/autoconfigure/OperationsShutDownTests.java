@@ -40,17 +40,17 @@ class OperationsShutDownTests {
         DistributedLockManager locks = context.getBean(DistributedLockManager.class);
         CountDownLatch allSubmitted = new CountDownLatch(1);
 
-        OperationHandle<String> running = operations.submit(Operation.of("print", body -> {
+        OperationHandle<String> running = operations.submit(Operation.of("print", operationContext -> {
             allSubmitted.await();
             await().until(() -> operations.find("mail").isEmpty());
             locks.acquire(SEAT).close();
             return "printed";
         }));
-        OperationHandle<String> critical = operations.submit(Operation.of("save", body -> "saved")
+        OperationHandle<String> critical = operations.submit(Operation.of("save", operationContext -> "saved")
                 .withPriority(Priority.CRITICAL)
                 .withLock(SEAT, LockOptions.defaults()));
-        OperationHandle<String> queued =
-                operations.submit(Operation.of("mail", body -> "mailed").withId("mail"));
+        OperationHandle<String> queued = operations.submit(
+                Operation.of("mail", operationContext -> "mailed").withId("mail"));
         allSubmitted.countDown();
         context.close();
 
@@ -67,12 +67,12 @@ class OperationsShutDownTests {
         AtomicOperationExecutor operations = context.getBean(AtomicOperationExecutor.class);
         CountDownLatch started = new CountDownLatch(1);
 
-        operations.submit(Operation.of("print", body -> {
+        operations.submit(Operation.of("print", operationContext -> {
             started.countDown();
             await().until(context::isClosed);
             return "printed";
         }));
-        OperationHandle<String> queued = operations.submit(Operation.of("mail", body -> "mailed"));
+        OperationHandle<String> queued = operations.submit(Operation.of("mail", operationContext -> "mailed"));
         assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
         context.close();
 
@@ -88,7 +88,7 @@ class OperationsShutDownTests {
         CountDownLatch started = new CountDownLatch(1);
         AtomicReference<String> rollbackState = new AtomicReference<>("not");
 
-        OperationHandle<String> running = operations.submit(Operation.<String>of("print", body -> {
+        OperationHandle<String> running = operations.submit(Operation.<String>of("print", operationContext -> {
                     started.countDown();
                     new CountDownLatch(1).await();
                     return "printed";
@@ -118,7 +118,7 @@ class OperationsShutDownTests {
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch proceed = new CountDownLatch(1);
 
-        OperationHandle<String> running = operations.submit(Operation.of("uninterruptible", body -> {
+        OperationHandle<String> running = operations.submit(Operation.of("uninterruptible", operationContext -> {
             started.countDown();
             while (true) {
                 try {

@@ -78,7 +78,7 @@ class OptionalLibrariesTests {
     }
 
     @Test
-    void startsWithoutJdbcValidationJacksonPropagationAndReactor() throws Exception {
+    void startsWithoutJdbcJacksonReactorAndRelatedLibraries() throws Exception {
         assertThat(runWithoutLibraries(List.of(JDBC, VALIDATION, JACKSON, CONTEXT_PROPAGATION, REACTOR)))
                 .contains("coordinationEndpoint", "coordinationLockMeters")
                 .doesNotContain(

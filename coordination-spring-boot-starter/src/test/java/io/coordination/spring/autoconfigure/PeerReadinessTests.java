@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 class PeerReadinessTests {
 
     @Test
-    void voterIsReadyAfterRecoveryUnlessItRefusesTraffic() {
+    void voterIsReadyAfterRecoveryUnlessAppRefusesTraffic() {
         // With such a long grant duration, no voter may vote until all three are running
         try (Instances instances =
                 new Instances(Application.class, WebApplicationType.NONE, "--coordination.peers.grant=5m")) {

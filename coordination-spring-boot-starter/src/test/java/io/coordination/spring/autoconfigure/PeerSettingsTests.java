@@ -185,8 +185,12 @@ class PeerSettingsTests {
                 "coordination.peers.members.box-b",
                 "ws://localhost:2"));
 
-        try (var started = application.run(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT)) {
-            assertThat(started.getBean(CoordinationProperties.class).peers().members())
+        try (var startedContext =
+                application.run(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT)) {
+            assertThat(startedContext
+                            .getBean(CoordinationProperties.class)
+                            .peers()
+                            .members())
                     .containsOnlyKeys("box-a", "box-b");
         }
     }

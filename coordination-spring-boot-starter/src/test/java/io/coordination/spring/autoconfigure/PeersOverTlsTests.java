@@ -48,10 +48,10 @@ class PeersOverTlsTests {
     @BeforeAll
     static void createCertificates(@TempDir Path folder) throws Exception {
         certificates = new Certificates(folder);
-        KeyStore a = certificates.key("box-a");
-        KeyStore b = certificates.key("box-b");
-        KeyStore unused = certificates.key("stranger");
-        trustStore = certificates.saveTrustStore("trust", Certificates.createTrustStore(a, b));
+        KeyStore keyStoreA = certificates.generateKey("box-a");
+        KeyStore keyStoreB = certificates.generateKey("box-b");
+        KeyStore unused = certificates.generateKey("stranger");
+        trustStore = certificates.saveTrustStore("trust", Certificates.createTrustStore(keyStoreA, keyStoreB));
     }
 
     @BeforeEach

@@ -120,21 +120,21 @@ class PeersTests {
     @Test
     void workerAcquiresLocksWithoutVoting() throws Exception {
         // If workers may request locks, voters wait for the full grant duration at startup
-        try (Instances withWorkers = new Instances(
+        try (Instances instancesWithWorkers = new Instances(
                 Application.class,
                 WebApplicationType.NONE,
                 "--coordination.peers.workers=true",
                 "--coordination.peers.fresh=false",
                 "--coordination.peers.grant=500ms")) {
-            withWorkers.start("box-a");
-            withWorkers.start("box-b");
-            withWorkers.start("worker-1", "--coordination.peers.role=worker");
+            instancesWithWorkers.start("box-a");
+            instancesWithWorkers.start("box-b");
+            instancesWithWorkers.start("worker-1", "--coordination.peers.role=worker");
             Awaitility.await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
-                try (Lease lease = withWorkers.locks("worker-1").acquire(SEAT, NO_WAIT)) {
+                try (Lease lease = instancesWithWorkers.locks("worker-1").acquire(SEAT, NO_WAIT)) {
                     return lease.state() == LeaseState.HELD;
                 }
             });
-            withWorkers.stop("worker-1");
+            instancesWithWorkers.stop("worker-1");
         }
     }
 

@@ -160,7 +160,7 @@ class PermitsTests {
     }
 
     @Test
-    void permitCountsFromCodeAreComparedUnlessTheyVary() throws InterruptedException {
+    void programmaticPermitCountsAreComparedOnlyIfConstant() throws InterruptedException {
         ApplicationContext left = cluster.start("H2", List.of(Application.class), "--coordination.node-id=left");
         ApplicationContext right = cluster.start("H2", List.of(Application.class), "--coordination.node-id=right");
         PermitLimits limits = left.getBean(PermitLimits.class);

@@ -31,7 +31,7 @@ class TopicVariablesTests {
 
     private static final String VARIABLE_PREFIX = "COORDINATION_MESSAGES_TOPICS_";
 
-    private final DataSource database =
+    private final DataSource dataSource =
             new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
 
     @Test
@@ -91,7 +91,7 @@ class TopicVariablesTests {
     }
 
     @Test
-    void singleWordDurableTopicIsLowerCase(CapturedOutput output) {
+    void singleWordVariableMatchesOnlyLowerCaseTopic(CapturedOutput output) {
         application("", VARIABLE_PREFIX + "SALES_PUBLISH=durable").run(context -> {
             assertThat(isWrittenToOutbox(context, "sales")).isTrue();
             assertThat(isWrittenToOutbox(context, "Sales")).isFalse();
@@ -114,7 +114,7 @@ class TopicVariablesTests {
                 .execute(transaction -> {
                     transaction.setRollbackOnly();
                     var unused = publish(application, topic);
-                    return new JdbcTemplate(database)
+                    return new JdbcTemplate(dataSource)
                             .queryForObject("select count(*) from coordination_outbox", Integer.class);
                 });
         return rows == 1;
@@ -130,8 +130,8 @@ class TopicVariablesTests {
     private ApplicationContextRunner application(String yaml, String... variables) {
         return ConfiguredApplications.application(yaml, variables)
                 .withPropertyValues("coordination.jdbc.initialize-schema=always")
-                .withBean(DataSource.class, () -> database)
-                .withBean(PlatformTransactionManager.class, () -> new DataSourceTransactionManager(database))
+                .withBean(DataSource.class, () -> dataSource)
+                .withBean(PlatformTransactionManager.class, () -> new DataSourceTransactionManager(dataSource))
                 .withConfiguration(AutoConfigurations.of(
                         CoordinationMessagesAutoConfiguration.class,
                         CoordinationOperationsAutoConfiguration.class,

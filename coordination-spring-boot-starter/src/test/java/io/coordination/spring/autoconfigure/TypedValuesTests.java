@@ -85,7 +85,7 @@ class TypedValuesTests {
     }
 
     @Test
-    void emptyGroupUsesDefaultsAndOtherPropertySources() {
+    void emptyGroupCanBeConfiguredByAnotherSource() {
         var groups = boundProperties(application(
                         "coordination.election.groups: {bare: , unset: {lease: '${NOT_SET:}'}, filled: }",
                         "COORDINATION_ELECTION_GROUPS_FILLED_PRIORITY=7"))

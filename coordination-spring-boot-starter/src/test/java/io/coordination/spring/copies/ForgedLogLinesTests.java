@@ -87,12 +87,12 @@ class ForgedLogLinesTests {
         ConfigurableApplicationContext holder = start("REDIS", "holder", Application.class);
         ConfigurableApplicationContext other = start("REDIS", "other", Application.class);
         Resource seat = Resource.named("seat");
-        String name = Thread.currentThread().getName();
+        String originalThreadName = Thread.currentThread().getName();
         Thread.currentThread().setName(TEXT_WITH_LINE_BREAK);
         CompletableFuture<Lease> lease = holder.getBean(DistributedLockManager.class)
                 .acquireAsync(seat, LockOptions.defaults())
                 .toCompletableFuture();
-        Thread.currentThread().setName(name);
+        Thread.currentThread().setName(originalThreadName);
         // Enable tracing only now: the renamed thread may log the grant itself, and the log pattern prints its name
         LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.coordination.lock", LogLevel.TRACE);
         String target = "seat " + lease.get().token();

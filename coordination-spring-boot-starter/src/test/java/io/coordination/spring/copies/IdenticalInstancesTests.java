@@ -174,7 +174,7 @@ class IdenticalInstancesTests {
     }
 
     @Test
-    void addressOfAnotherApplicationFallsBackToStore(CapturedOutput output) {
+    void linkUsesStoreIfAddressBelongsToAnotherApplication(CapturedOutput output) {
         int port = FreePort.find();
         start("REDIS", "--spring.application.name=other", "--coordination.peers.port=" + port);
         start("REDIS", "--coordination.peers.advertise=127.0.0.1:" + port);

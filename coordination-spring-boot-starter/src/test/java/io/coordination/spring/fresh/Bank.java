@@ -256,22 +256,22 @@ final class Bank {
 
     /** Creates a wallet, lets {@code initializer} populate it, saves it, and returns its id. */
     long wallet(Consumer<Model.Wallet> initializer) {
-        Model.Wallet wallet = new Model.Wallet();
-        wallet.id = newId();
-        wallet.address = new Model.Address();
-        wallet.address.city = "Oslo";
-        initializer.accept(wallet);
+        Model.Wallet newWallet = new Model.Wallet();
+        newWallet.id = newId();
+        newWallet.address = new Model.Address();
+        newWallet.address.city = "Oslo";
+        initializer.accept(newWallet);
         runOnOtherInstance(other -> {
-            if (wallet.customer != null) {
-                other.persist(wallet.customer);
+            if (newWallet.customer != null) {
+                other.persist(newWallet.customer);
             }
-            other.persist(wallet);
+            other.persist(newWallet);
         });
-        return wallet.id;
+        return newWallet.id;
     }
 
     long wallet() {
-        return wallet(wallet -> {});
+        return wallet(ignored -> {});
     }
 
     /** Changes or checks the committed state of a wallet. */
@@ -292,7 +292,7 @@ final class Bank {
         return payment;
     }
 
-    static Model.Customer customer(String name) {
+    static Model.Customer newCustomer(String name) {
         Model.Customer customer = new Model.Customer();
         customer.id = newId();
         customer.name = name;

@@ -85,7 +85,7 @@ class FreshCollectionsTests {
     }
 
     @Test
-    void sortedCollectionGetsItsNewOrder() throws Exception {
+    void sortedCollectionIsReorderedOnRefresh() throws Exception {
         bank.runInRequest(() -> {
             Wallet wallet = loadWalletWithCollections();
             bank.withCommittedWallet(id, other -> other.payments.get(0).amount = 3);
@@ -154,7 +154,7 @@ class FreshCollectionsTests {
 
     @Test
     void versionStillProtectsChangedCollection() throws Exception {
-        Customer saved = Bank.customer("Ann");
+        Customer saved = Bank.newCustomer("Ann");
         bank.runOnOtherInstance(other -> other.persist(saved));
         bank.runInRequest(() -> {
             bank.entityManager.find(Customer.class, saved.id).roles.add("buyer");
@@ -166,7 +166,7 @@ class FreshCollectionsTests {
     }
 
     @Test
-    void filtersApply() throws Exception {
+    void enabledFilterAppliesToRefreshedCollection() throws Exception {
         bank.runInRequest(() -> {
             bank.entityManager.unwrap(Session.class).enableFilter("large").setParameter("least", 2);
             Wallet wallet = loadWalletWithCollections();

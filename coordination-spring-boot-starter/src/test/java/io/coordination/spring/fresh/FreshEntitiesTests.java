@@ -64,13 +64,13 @@ class FreshEntitiesTests {
 
     @Test
     void embeddablesAndAssociationsAreRefreshed() throws Exception {
-        long id = bank.wallet(wallet -> wallet.customer = Bank.customer("Ann"));
+        long id = bank.wallet(wallet -> wallet.customer = Bank.newCustomer("Ann"));
         bank.runInRequest(() -> {
             Wallet wallet = bank.findWallet(id);
             bank.runOnOtherInstance(other -> {
                 Wallet current = other.find(Wallet.class, id);
                 current.address.city = "Rome";
-                current.customer = other.merge(Bank.customer("Bob"));
+                current.customer = other.merge(Bank.newCustomer("Bob"));
                 addCard(current);
             });
             bank.service.runLocked(id, () -> {});
@@ -88,7 +88,7 @@ class FreshEntitiesTests {
 
     @Test
     void versionAndLargeObjectAreRefreshed() throws Exception {
-        Customer saved = Bank.customer("Ann");
+        Customer saved = Bank.newCustomer("Ann");
         saved.biography = "Born";
         bank.runOnOtherInstance(other -> other.persist(saved));
         bank.runInRequest(() -> {
@@ -135,7 +135,7 @@ class FreshEntitiesTests {
     @Test
     void proxiesAndCollectionsStayLazy() throws Exception {
         long id = bank.wallet(wallet -> {
-            wallet.customer = Bank.customer("Ann");
+            wallet.customer = Bank.newCustomer("Ann");
             Bank.addPayment(wallet, 5);
         });
         bank.runInRequest(() -> {
@@ -152,7 +152,7 @@ class FreshEntitiesTests {
 
     @Test
     void loadedProxyIsRefreshedAndKeepsItsIdentity() throws Exception {
-        Customer saved = Bank.customer("Ann");
+        Customer saved = Bank.newCustomer("Ann");
         bank.runOnOtherInstance(other -> other.persist(saved));
         bank.runInRequest(() -> {
             Customer proxy = bank.entityManager.getReference(Customer.class, saved.id);
@@ -203,7 +203,7 @@ class FreshEntitiesTests {
         long changed = bank.wallet();
         long removed = bank.wallet();
         long withNewCard = bank.wallet();
-        Customer persisted = Bank.customer("Ann");
+        Customer persisted = Bank.newCustomer("Ann");
         bank.inTransaction(() -> {
             bank.findWallet(parent).payments.get(0).amount = 6;
             bank.findWallet(changed).balance = 7;
@@ -272,8 +272,8 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void optimisticLockStillFails() {
-        Customer saved = Bank.customer("Ann");
+    void optimisticLockConflictIsStillDetected() {
+        Customer saved = Bank.newCustomer("Ann");
         bank.runOnOtherInstance(other -> other.persist(saved));
         assertThatThrownBy(() -> bank.inTransaction(() -> {
                     bank.entityManager.find(Customer.class, saved.id, LockModeType.OPTIMISTIC);
@@ -286,7 +286,7 @@ class FreshEntitiesTests {
     @Test
     void lockedRowIsNotRevertedToSnapshot() {
         long first = bank.wallet();
-        Customer saved = Bank.customer("Ann");
+        Customer saved = Bank.newCustomer("Ann");
         bank.runOnOtherInstance(other -> other.persist(saved));
         bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
             bank.findWallet(first);
@@ -314,7 +314,7 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void everyPersistenceUnitIsRefreshedWithoutAutoCommit() throws Exception {
+    void allPersistenceUnitsAreRefreshedEvenWithoutAutoCommit() throws Exception {
         long id = bank.wallet();
         bank.runInRequest(() -> {
             List<Wallet> wallets = List.of(bank.findWallet(id), bank.secondEntityManager.find(Wallet.class, id));

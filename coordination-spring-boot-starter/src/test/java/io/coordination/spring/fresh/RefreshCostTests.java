@@ -32,7 +32,7 @@ class RefreshCostTests {
     private final Bank bank = Bank.forDatabase(Database.POSTGRESQL);
 
     /** Inserts rates, and returns their ids in order. */
-    private List<Long> rates(int count) {
+    private List<Long> insertRates(int count) {
         List<Long> ids = Stream.generate(Bank::newId).limit(count).toList();
         bank.runOnOtherInstance(
                 other -> other.createNativeQuery("insert into Rate (id, percent) select generate_series(?1, ?2), 0")
@@ -111,8 +111,8 @@ class RefreshCostTests {
     }
 
     @Test
-    void keyEntityAndNewestAreRefreshedBeyondLimit(CapturedOutput log) throws Exception {
-        List<Long> ids = rates(1_002);
+    void onlyLockedAndNewestEntitiesAreRefreshedBeyondLimit(CapturedOutput log) throws Exception {
+        List<Long> ids = insertRates(1_002);
         bank.runInRequest(() -> {
             List<Rate> rates = loadRates(ids);
             incrementAllRates();
@@ -124,7 +124,7 @@ class RefreshCostTests {
 
     @Test
     void longLoopOfLocksRereadsFewerEntities(CapturedOutput log) throws Exception {
-        List<Long> ids = rates(1_000);
+        List<Long> ids = insertRates(1_000);
         bank.runInRequest(() -> {
             List<Rate> rates = loadRates(ids);
             IntStream.range(0, 20).forEach(round -> bank.acquireAndReleaseLock());

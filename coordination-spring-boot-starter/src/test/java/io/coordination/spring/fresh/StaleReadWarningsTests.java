@@ -113,14 +113,14 @@ class StaleReadWarningsTests {
     }
 
     @Test
-    void snapshotRemediesSuppressWarning(CapturedOutput log) {
+    void readCommittedOrNewTransactionAvoidsWarning(CapturedOutput log) {
         bank.inTransaction(TransactionDefinition.ISOLATION_READ_COMMITTED, () -> {
             executeQuery();
             acquireLock(bank.locks);
         });
         bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
             bank.findWallet(id);
-            bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
+            bank.withCommittedWallet(id, committed -> committed.balance = 10);
             bank.service.inNewTransaction(
                     id, () -> assertThat(bank.findWallet(id).balance).isEqualTo(10));
         });
@@ -176,18 +176,18 @@ class StaleReadWarningsTests {
     @Test
     void failedOuterTransactionDoesNotAffectRequiresNew() {
         Bank postgres = Bank.forDatabase(Database.POSTGRESQL);
-        long wallet = postgres.wallet();
+        long walletId = postgres.wallet();
         assertThatThrownBy(() -> postgres.inTransaction(() -> {
-                    postgres.findWallet(wallet);
+                    postgres.findWallet(walletId);
                     try {
                         postgres.entityManager.createNativeQuery("select 1 / 0").getSingleResult();
                     } finally {
-                        postgres.service.inNewTransaction(wallet, () -> postgres.findWallet(wallet).balance = -1);
+                        postgres.service.inNewTransaction(walletId, () -> postgres.findWallet(walletId).balance = -1);
                     }
                 }))
                 .hasMessageContaining("by zero");
         postgres.withCommittedWallet(
-                wallet, failed -> assertThat(failed.balance).isEqualTo(-1));
+                walletId, committed -> assertThat(committed.balance).isEqualTo(-1));
     }
 
     @Test

@@ -244,7 +244,7 @@ class JobAdviceTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"async", "operation", "mono", "flux", "decoratedMono", "deferredMono", "monoOperation"})
-    void runHasTickAndLastsUntilWorkCompletes(String job) {
+    void runIsRecordedWithItsTickWhenAsyncWorkCompletes(String job) {
         JobTick tick = runs.awaitRuns(job, 1).get(0).tick();
         runs.awaitMoreRuns("monoAtARate", 1);
         JobRun running = instance.status(job).running();
@@ -287,13 +287,13 @@ class JobAdviceTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"monoAtARate", "fluxWithADelay"})
-    void eachTickResubscribes(String job) {
+    void publisherIsResubscribedForEachTick(String job) {
         assertThat(instance.awaitHistory(job, 3)).extracting(JobRun::outcome).containsOnly(JobRun.Outcome.SUCCEEDED);
         assertThat(runs.tickTimes(job)).doesNotHaveDuplicates();
     }
 
     @Test
-    void subscriptionByApplicationIsNotATick() {
+    void directSubscriptionIsNotRecordedAsJobRun() {
         JobRun run = instance.runNow("subscribed");
         assertThat(instance.bean(Publishers.class).subscribed().block(Duration.ofMinutes(1)))
                 .isEqualTo(2);

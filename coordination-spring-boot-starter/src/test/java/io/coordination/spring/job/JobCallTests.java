@@ -127,7 +127,7 @@ class JobCallTests {
     }
 
     @Test
-    void directCallIsNotATick() {
+    void directCallIsNotRecordedAsScheduledRun() {
         bean.direct();
         bean.direct();
         assertThat(runs.runsOf("direct")).extracting(RecordedRuns.Run::tick).containsExactly(null, null);
@@ -136,7 +136,7 @@ class JobCallTests {
     }
 
     @Test
-    void runningJobSkipsDirectCallsAndCoalescesRequests() throws Exception {
+    void runningJobSkipsDirectCallsAndMergesManualRuns() throws Exception {
         instance.jobs().runNow("running");
         runs.awaitRuns("running", 1);
         bean.running();
@@ -177,7 +177,7 @@ class JobCallTests {
     }
 
     @Test
-    void requestForUnknownJobIsRejected() {
+    void manualRunOfUnknownJobIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> instance.jobs().runNow("billing"))
                 .withMessageContaining("billing");
@@ -213,7 +213,7 @@ class JobCallTests {
     }
 
     @Test
-    void minimumHoldSkipsTicksAndRequests() {
+    void minimumHoldSkipsScheduledAndManualRuns() {
         instance.awaitHistory("held", 2);
         assertThat(instance.runNow("held").outcome()).isEqualTo(JobRun.Outcome.SKIPPED);
         assertThat(instance.history("held"))
@@ -226,12 +226,12 @@ class JobCallTests {
     void busyLockSkipsCronTickButDelaysFixedRate() throws InterruptedException {
         DistributedLockManager locks = instance.bean(DistributedLockManager.class);
         Lease rateLease = locks.acquire(Resource.named("busyRate"));
-        Lease cron = locks.acquire(Resource.named("busyCron"));
+        Lease cronLease = locks.acquire(Resource.named("busyCron"));
         int runsBefore = runs.runsOf("busyRate").size();
         eventually(() -> assertThat(instance.history("busyCron")).anyMatch(JobCallTests::isSkipped));
         assertThat(runs.runsOf("busyRate")).hasSize(runsBefore);
         rateLease.close();
-        cron.close();
+        cronLease.close();
 
         runs.awaitMoreRuns("busyRate", 1);
         runs.awaitMoreRuns("busyCron", 1);

@@ -316,7 +316,7 @@ class JobDeclarationTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"oneTime", "atEachStart", "withLock", "unlocked", "registered"})
-    void otherScheduledCallsAreNotTicks(String task) {
+    void otherScheduledTasksAreNotTreatedAsJobs(String task) {
         assertThat(runs.awaitRuns(task, 1).get(0).tick()).isNull();
         assertThat(instance.jobs().names()).doesNotContain(task);
     }
@@ -343,12 +343,12 @@ class JobDeclarationTests {
 
     @Test
     void lazyBeanRegistersJobWhenCreated() {
-        List<String> announced = new CopyOnWriteArrayList<>();
-        instance.jobs().addJobListener(announced::add);
-        assertThat(announced).contains("composed").doesNotContain("late");
+        List<String> registeredJobs = new CopyOnWriteArrayList<>();
+        instance.jobs().addJobListener(registeredJobs::add);
+        assertThat(registeredJobs).contains("composed").doesNotContain("late");
         instance.bean(Late.class);
         assertRanOnceAsJob("late", "late");
-        assertThat(announced).contains("late");
+        assertThat(registeredJobs).contains("late");
     }
 
     @Test

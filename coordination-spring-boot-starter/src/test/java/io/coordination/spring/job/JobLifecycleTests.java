@@ -92,7 +92,7 @@ class JobLifecycleTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRESQL", "REDIS"})
-    void shutdownStoresOutcomesAndTreatsFailureAsCrash(String store) {
+    void runThatFailsDuringShutdownIsRecordedAsCrashed(String store) {
         JobInstance first = instances.start(
                 store, List.of(InProgressJobs.class, ReleaseAtShutdown.class), "spring.task.execution.mode=force");
         List.of("succeeding", "async", "retried", "lost").forEach(job -> runs.awaitRuns(job, 1));

@@ -146,7 +146,7 @@ class JobSchedulerTests {
     }
 
     @Test
-    void restartCatchesUpLatestTicksOldestFirst() {
+    void restartRunsMostRecentMissedTicksInOrder() {
         JobInstance firstInstance = instances.start(
                 "H2", List.of(Nightly.class), "clock.date=2131-03-15T12:00:00Z", "changed.cron=0 0 4 * * *");
         assertThat(runs.awaitRuns("march", 1).get(0).tick().time()).asString().startsWith("2131-03-15T12:");

@@ -41,7 +41,7 @@ public abstract class JobStoreContract {
     protected abstract JobStore store();
 
     @BeforeEach
-    void open() {
+    void setUpStore() {
         store = store();
     }
 
@@ -73,7 +73,7 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void readReturnsTimeWithOrWithoutRows() {
+    void readReturnsStoreTimeEvenIfNoRowExists() {
         Instant before = store.read(List.of(job)).now();
         write(0, "first", "");
         Instant after = store.read(List.of(job)).now();
@@ -116,7 +116,7 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void historyIsPrependedAndUnchangedByEmptyLine() {
+    void newHistoryLineIsPrependedUnlessEmpty() {
         write(0, "state", "");
         assertThat(history(job)).isEmpty();
         write(1, "state", "old\n");
@@ -208,7 +208,7 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void exactlyOneThreadWinsEachVersion() throws Exception {
+    void exactlyOneConcurrentWriteSucceedsPerVersion() throws Exception {
         List<JobStore> instances = List.of(store, store(), store());
         for (String name : jobNames(5)) {
             String expectedHistory = "";

@@ -127,16 +127,16 @@ class JobTableTests {
     void missingTableIsRecheckedEveryMinute() {
         VirtualTime time = new VirtualTime();
         JobStore store = store(time);
-        List<String> job = List.of("invoices");
-        store.read(job);
+        List<String> jobNames = List.of("invoices");
+        store.read(jobNames);
         store.replace(List.of(new JobStore.Change("invoices", 0, new JobStore.Row(1, "in memory"), "")));
         runScript(JobTable.SCRIPT);
 
         time.advance(Duration.ofSeconds(59));
-        assertThat(store.read(job).rows()).hasSize(1);
+        assertThat(store.read(jobNames).rows()).hasSize(1);
         assertThat(store.warning()).isNotNull();
         time.advance(Duration.ofSeconds(2));
-        assertThat(store.read(job).rows()).isEmpty();
+        assertThat(store.read(jobNames).rows()).isEmpty();
         assertThat(store.warning()).isNull();
     }
 

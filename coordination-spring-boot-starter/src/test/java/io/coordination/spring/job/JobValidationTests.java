@@ -88,7 +88,7 @@ class JobValidationTests {
     }
 
     @Test
-    void startupWarnsOfArgumentsSharingMinimumHold(CapturedOutput output) {
+    void startupWarnsOfMinimumHoldWithArgumentsButNoKey(CapturedOutput output) {
         instances.start("LOCAL", List.of(Tenants.class));
         assertThat(output.getAll().lines().filter(line -> line.contains("add a key to the annotation")))
                 .singleElement(InstanceOfAssertFactories.STRING)

@@ -26,7 +26,7 @@ final class RecordedRuns {
 
     private final Queue<Run> recorded = new ConcurrentLinkedQueue<>();
     private final Map<String, CompletableFuture<Boolean>> gates = new ConcurrentHashMap<>();
-    private volatile boolean areAllReleased;
+    private volatile boolean allReleased;
 
     void add(Run run) {
         recorded.add(run);
@@ -57,7 +57,7 @@ final class RecordedRuns {
     /** Returns a future that completes when the test lets the job continue, or when the test ends. */
     CompletableFuture<Boolean> whenReleased(String job) {
         CompletableFuture<Boolean> gate = gates.computeIfAbsent(job, name -> new CompletableFuture<>());
-        if (areAllReleased) {
+        if (allReleased) {
             gate.complete(true);
         }
         return gate;
@@ -68,7 +68,7 @@ final class RecordedRuns {
     }
 
     void releaseAll() {
-        areAllReleased = true;
+        allReleased = true;
         gates.keySet().forEach(this::release);
     }
 }

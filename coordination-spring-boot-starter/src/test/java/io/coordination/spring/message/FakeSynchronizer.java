@@ -30,7 +30,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
     private final JsonPayloadCodec codec = new JsonPayloadCodec(JsonMapper.shared());
     private final List<Subscriber<?>> subscribers = new CopyOnWriteArrayList<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
-    private volatile MessagesStatus status = status(State.NEW);
+    private volatile MessagesStatus status = emptyStatus(State.NEW);
     private long publishedCount;
 
     /** Returns the recorded calls in order: {@code subscribe <name>}, {@code start}, {@code close}. */
@@ -97,7 +97,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public void start() {
         calls.add("start");
-        status = status(State.JOINED);
+        status = emptyStatus(State.JOINED);
     }
 
     @Override
@@ -112,11 +112,11 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public void close() {
         calls.add("close");
-        status = status(State.CLOSED);
+        status = emptyStatus(State.CLOSED);
     }
 
     /** Returns an empty status with the given state. */
-    public static MessagesStatus status(State state) {
+    public static MessagesStatus emptyStatus(State state) {
         return new MessagesStatus(
                 SELF, state, VectorClock.empty(), new ArrayList<>(), List.of(), List.of(), 0, 0, 0, 0);
     }

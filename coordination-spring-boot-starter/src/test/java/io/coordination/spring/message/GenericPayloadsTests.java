@@ -152,7 +152,7 @@ class GenericPayloadsTests {
 
     @ParameterizedTest
     @MethodSource("payloadsWithoutExtraTypeId")
-    void otherPayloadsMatchThePlainMapperOutput(Object payload) throws Exception {
+    void payloadsNeedingNoExtraTypeIdMatchPlainMapper(Object payload) throws Exception {
         assertThat(json(payload)).isEqualTo(plainJson(payload));
     }
 

@@ -101,7 +101,7 @@ class JacksonVersionsTests {
                 sample(new Content("\u0000 \ud83c\udfab /", new byte[] {0, -1})),
                 sample(Status.SOLD),
                 sample(Status.RENAMED),
-                sample(Coded.ONE),
+                sample(JsonValueEnum.ONE),
                 sample(EnumSet.of(Status.SOLD), Set.class, Status.class),
                 sample(new EnumMap<>(Map.of(Status.SOLD, 1)), Map.class, Status.class, Integer.class),
                 sample(Map.of(Month.MARCH, 1), Map.class, Month.class, Integer.class),
@@ -110,10 +110,10 @@ class JacksonVersionsTests {
                 sample(new Optionals(Optional.of(INSTANT), Optional.empty(), OptionalInt.of(1))),
                 sample(new Empty()),
                 sample(new WithoutProperties()),
-                sample(new ByConstructor("A-12", 7)),
-                sample(Bean.filled()),
+                sample(new ConstructorOnlyBean("A-12", 7)),
+                sample(Bean.createPopulated()),
                 new Sample(new Shape.Circle(2), Shape.class),
-                sample(new DeducedTypeHolder(new Inferred.Left(1), List.of(new Inferred.Right(2)))));
+                sample(new DeducedTypeHolder(new Deduced.Left(1), List.of(new Deduced.Right(2)))));
     }
 
     @ParameterizedTest
@@ -152,8 +152,8 @@ class JacksonVersionsTests {
         }
     }
 
-    private static void assertMatches(Object read, Sample written, String json) {
-        assertThat(read).as(json).usingRecursiveComparison().isEqualTo(written.value());
+    private static void assertMatches(Object actual, Sample expected, String json) {
+        assertThat(actual).as(json).usingRecursiveComparison().isEqualTo(expected.value());
     }
 
     /** Covers the mapper that Spring Boot creates with {@code spring.jackson.use-jackson2-defaults}. */
@@ -230,7 +230,7 @@ class JacksonVersionsTests {
         }
     }
 
-    enum Coded {
+    enum JsonValueEnum {
         ONE;
 
         @JsonValue
@@ -248,11 +248,11 @@ class JacksonVersionsTests {
 
     static class WithoutProperties {}
 
-    public static class ByConstructor {
+    public static class ConstructorOnlyBean {
         public final String seat;
         public final int cents;
 
-        public ByConstructor(String seat, int cents) {
+        public ConstructorOnlyBean(String seat, int cents) {
             this.seat = seat;
             this.cents = cents;
         }
@@ -262,7 +262,7 @@ class JacksonVersionsTests {
         private String eTag;
         private String url;
 
-        static Bean filled() {
+        static Bean createPopulated() {
             Bean bean = new Bean();
             bean.setETag("1");
             bean.setURL("2");
@@ -302,13 +302,13 @@ class JacksonVersionsTests {
         record Circle(int radius) implements Shape {}
     }
 
-    sealed interface Inferred {
-        record Left(int left) implements Inferred {}
+    sealed interface Deduced {
+        record Left(int left) implements Deduced {}
 
-        record Right(int right) implements Inferred {}
+        record Right(int right) implements Deduced {}
     }
 
     record DeducedTypeHolder(
-            @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION) Inferred one,
-            @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION) List<Inferred> several) {}
+            @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION) Deduced one,
+            @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION) List<Deduced> several) {}
 }

@@ -52,7 +52,7 @@ class JsonValueCodecTests {
     }
 
     public static class Extended extends Base {
-        public int more = 1;
+        public int extraField = 1;
     }
 
     record OldVersion(long id, Set<String> seats) {}

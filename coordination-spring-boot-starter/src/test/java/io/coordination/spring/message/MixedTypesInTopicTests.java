@@ -41,13 +41,14 @@ class MixedTypesInTopicTests {
 
     private static Set<String> notifiedListeners(String json, JacksonVersion version) {
         Set<String> notified = ConcurrentHashMap.newKeySet();
-        try (var messages = new SynchronizerBuilder(new ProcessId("a", 1), version.payloadCodec()).build()) {
+        try (var synchronizer = new SynchronizerBuilder(new ProcessId("a", 1), version.payloadCodec()).build()) {
             for (Class<?> type : List.of(Placed.class, Cancelled.class, AnyOrder.class, Map.class)) {
-                messages.subscribe(Subscriber.of("orders", type, message -> notified.add(type.getSimpleName()))
+                synchronizer.subscribe(Subscriber.of("orders", type, message -> notified.add(type.getSimpleName()))
                         .withName(type.getName()));
             }
-            messages.start();
-            messages.publish("orders", json, PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
+            synchronizer.start();
+            synchronizer
+                    .publish("orders", json, PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                     .toCompletableFuture()
                     .join();
         }

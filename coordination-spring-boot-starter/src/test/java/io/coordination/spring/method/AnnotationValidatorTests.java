@@ -55,7 +55,8 @@ class AnnotationValidatorTests {
                 withLazyInitialization(withJdkProxies),
                 "Named.notInTheInterface(): the bean has an interface-based proxy");
         assertProblems(LockContext.with(Named.class));
-        assertProblems(LockContext.with(Desk.class).withPropertyValues("spring.aop.proxy-target-class=false"));
+        assertProblems(LockContext.with(GenericPortImplementation.class)
+                .withPropertyValues("spring.aop.proxy-target-class=false"));
     }
 
     @Test
@@ -229,7 +230,7 @@ class AnnotationValidatorTests {
         void take(T order);
     }
 
-    static class Desk implements Port<Order> {
+    static class GenericPortImplementation implements Port<Order> {
 
         @Override
         @WithLock
@@ -275,7 +276,7 @@ class AnnotationValidatorTests {
     static class ValidKeys {
 
         @WithLock(name = "good", key = "#order.address.city.length()")
-        void deep(Order order) {}
+        void nestedProperty(Order order) {}
 
         @WithLock(name = "good", key = "#order.labels.shop + #order.labels['a'] + #order.labels[b]")
         void map(Order order) {}
@@ -291,7 +292,7 @@ class AnnotationValidatorTests {
         @WithLock(
                 name = "good",
                 key = "#root.methodName + #this.args[0] + @bean.name + T(Math).abs(#p0) + #order?.intValue()")
-        void others(Integer order) {}
+        void rootBeanAndTypeReferences(Integer order) {}
 
         @WithLock(name = "good", key = "#value.name + #service.anything")
         <T extends Service> void generic(T value, Service service) {}

@@ -11,7 +11,7 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
 class CallExpressionRulesTests {
 
     @Test
-    void argumentsNeedIndexesWithoutParameterNames() throws NoSuchMethodException {
+    void argumentsMustBeReferencedByIndexIfNamesAreMissing() throws NoSuchMethodException {
         assertThat(problems("#first")).singleElement().asString().contains("compile with -parameters", "#p0", "#a1");
         assertThat(problems("#p0 + #a1")).isEmpty();
     }

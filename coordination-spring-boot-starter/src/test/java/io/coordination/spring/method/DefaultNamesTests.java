@@ -29,7 +29,7 @@ class DefaultNamesTests {
                 List.of(Billing.Cleanup.class, Shipping.Cleanup.class),
                 List.of(Customers.class, Invoices.class),
                 List.of(TwoBeansOfOneClass.class),
-                List.of(Billing.Once.class, Shipping.Once.class),
+                List.of(Billing.NonWaiting.class, Shipping.NonWaiting.class),
                 List.of(Billing.Waits.class, Skipping.Waits.class),
                 List.of(Skipping.Waits.class, Billing.Waits.class),
                 List.of(Billing.Payment.class, Shipping.Payment.class));
@@ -63,7 +63,7 @@ class DefaultNamesTests {
     }
 
     @Test
-    void sharedDefaultNameLogsWarningIfCallsOnlyWait(CapturedOutput output) {
+    void sharedDefaultNameOfWaitingLocksLogsWarning(CapturedOutput output) {
         LockContext.with(Billing.Waits.class, Shipping.Waits.class)
                 .run(app -> assertThat(app).hasNotFailed());
         assertThat(output).containsOnlyOnce("default name \"Waits.run\"").contains("one waits while the other runs");
@@ -103,7 +103,7 @@ class DefaultNamesTests {
             public void run() {}
         }
 
-        static class Once {
+        static class NonWaiting {
 
             @WithLock(waitAtMost = "0s")
             public void run() {}
@@ -136,7 +136,7 @@ class DefaultNamesTests {
             public void run() {}
         }
 
-        static class Once {
+        static class NonWaiting {
 
             @WithLock(waitAtMost = "0s")
             public void run() {}

@@ -36,10 +36,10 @@ class ListenerMethodTests {
 
     @Test
     void methodReceivesThePayloadTheMessageOrBoth() {
-        ListenerContext.with(Board.class).run(app -> {
+        ListenerContext.with(MultiSignatureListener.class).run(app -> {
             deliver(app, "seats", List.of(new Seat("A-12")));
 
-            List<Object> received = app.getBean(Board.class).received;
+            List<Object> received = app.getBean(MultiSignatureListener.class).received;
             assertThat(received).hasSize(5);
             assertThat(received).contains(List.of(new Seat("A-12")), Map.of("name", "A-12"));
             assertThat(received)
@@ -173,7 +173,7 @@ class ListenerMethodTests {
 
     record Seat(String name) {}
 
-    static class Board {
+    static class MultiSignatureListener {
 
         final List<Object> received = new ArrayList<>();
 

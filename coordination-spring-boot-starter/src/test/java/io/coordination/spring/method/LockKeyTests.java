@@ -49,7 +49,7 @@ class LockKeyTests {
 
     @Test
     void keyIsReadFromTheArguments() {
-        run(shop -> {
+        withShop(shop -> {
             assertThat(shop.keyFromProperty(new Order(7, "open"))).isEqualTo("7");
             assertThat(shop.keyFromPositionalArguments("a", "b")).isEqualTo("b/a");
             assertThat(shop.rooted("a")).isEqualTo("rooted-a");
@@ -61,7 +61,7 @@ class LockKeyTests {
     @Test
     void keyIsTheStringFormOfTheValue() {
         UUID id = UUID.randomUUID();
-        run(shop -> {
+        withShop(shop -> {
             assertThat(shop.any(id)).isEqualTo(id.toString());
             assertThat(shop.any(12L)).isEqualTo("12");
             assertThat(shop.any(Thread.State.NEW)).isEqualTo("NEW");
@@ -111,8 +111,8 @@ class LockKeyTests {
     /** Instances may have different locales and time zones, and so may two users of one instance. */
     @Test
     void keyIsIndependentOfLocaleAndTimeZone() {
-        Locale locale = Locale.getDefault();
-        TimeZone zone = TimeZone.getDefault();
+        Locale originalLocale = Locale.getDefault();
+        TimeZone originalZone = TimeZone.getDefault();
         try {
             for (Locale testLocale : List.of(Locale.US, Locale.GERMANY, Locale.forLanguageTag("ar-EG-u-nu-arab"))) {
                 for (String zoneId : List.of("UTC", "Europe/Berlin", "Asia/Kolkata", "America/Los_Angeles")) {
@@ -130,16 +130,16 @@ class LockKeyTests {
                 }
             }
         } finally {
-            Locale.setDefault(locale);
+            Locale.setDefault(originalLocale);
             LocaleContextHolder.resetLocaleContext();
-            TimeZone.setDefault(zone);
+            TimeZone.setDefault(originalZone);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"OPEN", "PAID"})
     void entityKeyDependsOnlyOnItsId(String state, CapturedOutput output) {
-        run(shop -> {
+        withShop(shop -> {
             assertThat(shop.any(new Ticket(7, state))).isEqualTo("7");
             assertThat(shop.any(new Booking(8L, state))).isEqualTo("8");
             assertThat(shop.any(new Line(9, 2, state))).isEqualTo("2, 9");
@@ -154,7 +154,7 @@ class LockKeyTests {
 
     @Test
     void objectWithIdAndOtherFieldsLogsWarning(CapturedOutput output) {
-        run(shop -> {
+        withShop(shop -> {
             assertThat(shop.any(new Seat(3, 12))).isEqualTo("Seat[row=3, number=12]");
             assertThat(output).doesNotContain("Shop.any(Object)");
             assertThat(shop.any(new Order(1, "open"))).isEqualTo("Order[id=1, state=open]");
@@ -164,7 +164,7 @@ class LockKeyTests {
 
     @Test
     void warningForEntityCollectionSuggestsProjection(CapturedOutput output) {
-        run(shop -> assertThat(shop.any(List.of(new Ticket(7, "open")))).isEqualTo("7"));
+        withShop(shop -> assertThat(shop.any(List.of(new Ticket(7, "open")))).isEqualTo("7"));
 
         assertThat(output).containsOnlyOnce("Write \"#value.![id]\"");
     }
@@ -179,7 +179,7 @@ class LockKeyTests {
 
     @Test
     void keyIsCorrectAfterExpressionIsCompiled() {
-        run(shop -> {
+        withShop(shop -> {
             for (int i = 0; i < 500; i++) {
                 assertThat(shop.keyFromProperty(new Order(i, "open"))).isEqualTo(String.valueOf(i));
                 assertThat(shop.any(i % 2 == 0 ? (Object) i : "text" + i)).isEqualTo(i % 2 == 0 ? "" + i : "text" + i);
@@ -191,7 +191,7 @@ class LockKeyTests {
     @NullSource
     @ValueSource(strings = {"", "  "})
     void nullOrBlankKeyIsRejected(String value) {
-        run(shop -> assertThatThrownBy(() -> shop.any(value))
+        withShop(shop -> assertThatThrownBy(() -> shop.any(value))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"#value\"")
                 .hasMessageContaining("\"shop\"")
@@ -200,7 +200,7 @@ class LockKeyTests {
 
     @Test
     void keyThatIsNotASingleValueIsRejected() {
-        run(shop -> {
+        withShop(shop -> {
             assertThatThrownBy(() -> shop.any(Map.of(1, 2))).hasMessageContaining("not a single value");
             assertThatThrownBy(() -> shop.any(new byte[] {1})).hasMessageContaining("not a single value");
             assertThatThrownBy(() -> shop.any(Optional.empty())).hasMessageContaining("is null");
@@ -208,7 +208,7 @@ class LockKeyTests {
         });
     }
 
-    private static void run(Consumer<Shop> assertions) {
+    private static void withShop(Consumer<Shop> assertions) {
         LockContext.with(Shop.class, Regions.class).run(app -> {
             assertThat(app).hasNotFailed();
             assertions.accept(app.getBean(Shop.class));

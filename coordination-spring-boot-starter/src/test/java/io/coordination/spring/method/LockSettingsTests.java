@@ -37,7 +37,7 @@ class LockSettingsTests {
     }
 
     @Test
-    void retrySettingsOverrideLessSpecificWait() {
+    void retrySettingsOverrideInheritedWaitTimeout() {
         LockSettings withWait = new LockSettings(null, THREE_SECONDS, null, null, null, null, null, null, null, null);
         LockSettings withRetries = new LockSettings(null, null, null, 5, null, null, null, null, null, null);
         LockSettings withInterval = new LockSettings(null, null, ONE_SECOND, null, null, null, null, null, null, null);

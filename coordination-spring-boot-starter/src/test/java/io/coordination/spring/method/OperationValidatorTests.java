@@ -76,19 +76,20 @@ class OperationValidatorTests {
 
     @Test
     void ambiguousExecutorsAreReported() {
-        ApplicationContextRunner context = OperationContexts.with(ValidOperation.class)
+        ApplicationContextRunner contextRunner = OperationContexts.with(ValidOperation.class)
                 .withBean("imports", AtomicOperationExecutor.class, AtomicOperationExecutor::create);
         assertProblems(
-                context.withBean("exports", AtomicOperationExecutor.class, AtomicOperationExecutor::create),
+                contextRunner.withBean("exports", AtomicOperationExecutor.class, AtomicOperationExecutor::create),
                 "ValidOperation.operation(): cannot determine the executor for this and all other"
                         + " annotated operations, because there are several beans: imports, exports."
                         + " Mark one of them as @Primary.");
-        context.withBean(
+        contextRunner
+                .withBean(
                         "exports",
                         AtomicOperationExecutor.class,
                         AtomicOperationExecutor::create,
                         definition -> definition.setPrimary(true))
-                .run(started -> assertThat(started.getBean(ValidOperation.class).operation())
+                .run(app -> assertThat(app.getBean(ValidOperation.class).operation())
                         .isEqualTo("done"));
     }
 

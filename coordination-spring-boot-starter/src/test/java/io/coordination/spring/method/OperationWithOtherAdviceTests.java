@@ -49,7 +49,7 @@ class OperationWithOtherAdviceTests {
     }
 
     @Test
-    void asyncMethodWaitsForItsTurnOnExecutorThread() {
+    void asyncMethodWaitsForSlotOnTaskExecutorThread() {
         OperationContexts.with(AsyncConfiguration.class, Worker.class)
                 .withConfiguration(AutoConfigurations.of(TaskExecutionAutoConfiguration.class))
                 .run(app -> {

@@ -80,7 +80,7 @@ class ProxyCreationTests {
     void operationRunsWithoutTransactionsOrReactor() {
         // ContextRegistry detects Reactor when it is loaded, once for all tests in this JVM
         assertThat(ContextRegistry.getInstance()).isNotNull();
-        OperationContexts.with(SynchronousOperationTests.Clerk.class)
+        OperationContexts.with(SynchronousOperationTests.ServiceImpl.class)
                 .withPropertyValues("spring.aop.proxy-target-class=false")
                 .withClassLoader(new FilteredClassLoader("org.springframework.transaction", "reactor"))
                 .run(app -> assertThat(app.getBean(SynchronousOperationTests.Service.class)
@@ -113,7 +113,7 @@ class ProxyCreationTests {
     }
 
     @Test
-    void advisorIsInfrastructureAndWrapsTransactions() {
+    void advisorIsInfrastructureAndRunsBeforeTransactions() {
         LockContext.with(Till.class).run(app -> {
             String name = app.getBeanNamesForType(AnnotatedMethodAdvisor.class)[0];
             assertThat(app.getBeanFactory().getBeanDefinition(name).getRole())

@@ -112,10 +112,11 @@ class ReactiveCallTests {
         run((feed, locks, time) -> {
             try (Lease otherLease = locks.acquire(Resource.named("feed"))) {
                 otherLease.ensureHeld();
-                Disposable waiting = feed.waiting(() -> Mono.just(1)).subscribe();
-                assertThat(waiting(locks)).isEqualTo(1);
-                waiting.dispose();
-                assertThat(waiting(locks)).isZero();
+                Disposable subscription =
+                        feed.monoWaitingForLock(() -> Mono.just(1)).subscribe();
+                assertThat(countWaiters(locks)).isEqualTo(1);
+                subscription.dispose();
+                assertThat(countWaiters(locks)).isZero();
             }
             assertThat(locks.locks()).isEmpty();
         });
@@ -126,14 +127,14 @@ class ReactiveCallTests {
         run((feed, locks, time) -> {
             for (int i = 0; i < 300; i++) {
                 Lease otherLease = locks.acquire(Resource.named("feed"));
-                Disposable waiting = feed.waiting(Mono::never).subscribe();
+                Disposable subscription = feed.monoWaitingForLock(Mono::never).subscribe();
                 CountDownLatch bothReady = new CountDownLatch(2);
                 Disposable release = Schedulers.parallel().schedule(() -> {
                     rendezvous(bothReady);
                     otherLease.close();
                 });
                 rendezvous(bothReady);
-                waiting.dispose();
+                subscription.dispose();
                 await().pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(1))
                         .until(() -> locks.locks().isEmpty());
@@ -147,7 +148,7 @@ class ReactiveCallTests {
         run((feed, locks, time) -> {
             AtomicReference<Object> result = new AtomicReference<>();
             Lease otherLease = locks.acquire(Resource.named("feed"));
-            feed.waiting(() -> Mono.just(1)).subscribe(result::set);
+            feed.monoWaitingForLock(() -> Mono.just(1)).subscribe(result::set);
             assertThat(result.get()).isNull();
             otherLease.close();
             await().until(() -> result.get() != null);
@@ -246,7 +247,7 @@ class ReactiveCallTests {
         });
     }
 
-    private static int waiting(DistributedLockManager locks) {
+    private static int countWaiters(DistributedLockManager locks) {
         return locks.locks().stream().mapToInt(LockStatus::waiting).sum();
     }
 
@@ -284,7 +285,7 @@ class ReactiveCallTests {
         }
 
         @WithLock("feed")
-        <T> Mono<T> waiting(Supplier<Mono<T>> body) {
+        <T> Mono<T> monoWaitingForLock(Supplier<Mono<T>> body) {
             return body.get();
         }
 

@@ -40,7 +40,8 @@ class ReactiveOperationTests {
     void eachSubscriptionIsASeparateOperation() {
         run((feed, executor) -> {
             List<String> ids = new CopyOnWriteArrayList<>();
-            Mono<String> mono = feed.mono("a", () -> operation(executor, ids).thenReturn("value"));
+            Mono<String> mono =
+                    feed.mono("a", () -> recordOperationId(executor, ids).thenReturn("value"));
             assertThat(executor.operations()).isEmpty();
             assertThat(ids).isEmpty();
             assertThat(mono.block(TIMEOUT)).isEqualTo("value");
@@ -51,19 +52,20 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void slotIsHeldUntilTerminationWithoutBlocking() {
+    void executionSlotIsHeldUntilPublisherTerminates() {
         run((feed, executor) -> {
-            List<String> inside = new CopyOnWriteArrayList<>();
+            List<String> emittedValues = new CopyOnWriteArrayList<>();
             List<String> received = new CopyOnWriteArrayList<>();
-            feed.mono("a", () -> work.asMono().doOnNext(inside::add)).subscribe(received::add);
-            feed.flux("b", () -> Flux.just("x", "y").doOnNext(inside::add)).subscribe(received::add);
+            feed.mono("a", () -> work.asMono().doOnNext(emittedValues::add)).subscribe(received::add);
+            feed.flux("b", () -> Flux.just("x", "y").doOnNext(emittedValues::add))
+                    .subscribe(received::add);
             await().until(() -> executor.counts().running() == 1);
             assertThat(executor.operations()).hasSize(2);
             assertThat(received).isEmpty();
             work.tryEmitValue("first");
             // The two subscribers are notified on different threads; only the operations themselves run in order
             await().untilAsserted(() -> assertThat(received).containsExactlyInAnyOrder("first", "x", "y"));
-            assertThat(inside).containsExactly("first", "x", "y");
+            assertThat(emittedValues).containsExactly("first", "x", "y");
             await().until(() -> executor.operations().isEmpty());
         });
     }
@@ -152,18 +154,18 @@ class ReactiveOperationTests {
     void uninterruptibleCallIsRolledBackWhileStillRunning() {
         run((feed, executor) -> {
             CountDownLatch release = new CountDownLatch(1);
-            CountDownLatch inside = new CountDownLatch(1);
+            CountDownLatch started = new CountDownLatch(1);
             Disposable mono = feed.mono(
                             "a",
                             () -> Mono.fromCallable(() -> {
-                                        inside.countDown();
+                                        started.countDown();
                                         awaitUninterruptibly(release);
                                         feed.events().add("call returned");
                                         return "late";
                                     })
                                     .subscribeOn(Schedulers.boundedElastic()))
                     .subscribe();
-            inside.await();
+            started.await();
             mono.dispose();
             await().until(() -> executor.operations().isEmpty());
             assertThat(feed.events()).containsExactly("undone a CANCELLED");
@@ -245,7 +247,7 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void publisherAwaitedBySynchronousOperationSharesItsSlot() {
+    void nestedPublisherSharesSlotOfBlockingOperation() {
         run((feed, executor) -> assertThat(feed.runBlocking(() ->
                         feed.proxy().mono("inner", () -> Mono.just("value")).block(TIMEOUT)))
                 .isEqualTo("value"));
@@ -336,7 +338,7 @@ class ReactiveOperationTests {
         });
     }
 
-    private static Mono<Void> operation(AtomicOperationExecutor executor, List<String> ids) {
+    private static Mono<Void> recordOperationId(AtomicOperationExecutor executor, List<String> ids) {
         String currentId = executor.current().orElseThrow().id();
         return Mono.deferContextual(context -> {
             OperationContext operation = context.get(OperationContext.class);

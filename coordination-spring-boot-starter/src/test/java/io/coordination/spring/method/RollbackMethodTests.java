@@ -100,11 +100,11 @@ class RollbackMethodTests {
         ApplicationContextRunner withJdkProxies = OperationContexts.withDatabaseAnd(Ledger.class)
                 .withPropertyValues("spring.aop.proxy-target-class=false");
         withJdkProxies.run(app -> {
-            Book book = app.getBean(Book.class);
-            assertThat(AopUtils.isJdkDynamicProxy(book)).isTrue();
-            assertThatThrownBy(book::writeWithInterfaceRollback).hasMessage("failed");
-            assertThatThrownBy(book::writeWithClassRollback).hasMessage("failed");
-            assertThat(book.events()).containsExactly("in a transaction: true", "in a transaction: false");
+            LedgerService ledger = app.getBean(LedgerService.class);
+            assertThat(AopUtils.isJdkDynamicProxy(ledger)).isTrue();
+            assertThatThrownBy(ledger::writeWithInterfaceRollback).hasMessage("failed");
+            assertThatThrownBy(ledger::writeWithClassRollback).hasMessage("failed");
+            assertThat(ledger.events()).containsExactly("in a transaction: true", "in a transaction: false");
         });
     }
 
@@ -327,7 +327,7 @@ class RollbackMethodTests {
     }
 
     // Public, as required for a JDK proxy
-    public interface Book {
+    public interface LedgerService {
 
         void writeWithInterfaceRollback();
 
@@ -338,7 +338,7 @@ class RollbackMethodTests {
         List<String> events();
     }
 
-    static class Ledger implements Book {
+    static class Ledger implements LedgerService {
 
         private final List<String> events = new ArrayList<>();
 

@@ -45,7 +45,7 @@ class SeveralLocksCallTests {
     private static final Resource AUDIT = Resource.named("audit");
 
     @Test
-    void blockingCallReentersKeysAndFailsIfOneIsLost() {
+    void blockingCallReentersLocksAndFailsIfOneIsLost() {
         run((bank, locks) -> {
             bank.transfer("b", "a", () -> {
                 Lease lease = locks.current().orElseThrow();
@@ -77,7 +77,7 @@ class SeveralLocksCallTests {
     }
 
     @Test
-    void subscriptionReentersKeysOfEnclosingSubscription() {
+    void subscriptionReentersLocksOfEnclosingSubscription() {
         run((bank, locks) -> {
             Mono<Integer> count = Mono.fromSupplier(() -> heldResources(locks).size());
             assertThat(bank.transferReactive("a", "b", bank.transferReactive("b", "c", count))

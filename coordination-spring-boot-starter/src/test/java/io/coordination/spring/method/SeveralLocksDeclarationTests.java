@@ -36,7 +36,7 @@ class SeveralLocksDeclarationTests {
     }
 
     @Test
-    void eachElementOfACollectionOrArrayIsALock() {
+    void eachCollectionOrArrayElementIsLocked() {
         LockContext.with(Bank.class).run(app -> {
             Bank bank = app.getBean(Bank.class);
             assertThat(bank.withKeys(List.of(2, 10, 2L))).containsExactly("account 10", "account 2");

@@ -56,11 +56,11 @@ class StageOperationTests {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> work);
             List<String> eventsAtCompletion = new CopyOnWriteArrayList<>();
-            CompletableFuture<String> notified =
+            CompletableFuture<String> dependentStage =
                     result.whenComplete((value, failure) -> eventsAtCompletion.addAll(jobs.events()));
             IOException failure = new IOException("failed");
             work.completeExceptionally(failure);
-            assertThat(OperationContexts.awaitFailure(notified)).isSameAs(failure);
+            assertThat(OperationContexts.awaitFailure(dependentStage)).isSameAs(failure);
             assertThat(eventsAtCompletion).containsExactly("undone");
         });
     }

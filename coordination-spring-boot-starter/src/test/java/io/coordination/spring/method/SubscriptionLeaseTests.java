@@ -16,7 +16,7 @@ class SubscriptionLeaseTests {
     private static final Resource FEED = Resource.named("feed");
 
     @Test
-    void grantAfterSubscriptionEndsIsReleased() {
+    void leaseGrantedAfterSubscriptionEndsIsReleased() {
         try (DistributedLockManager locks = DistributedLockManager.inThisJvm()) {
             AtomicReference<Lease> emitted = new AtomicReference<>();
             SubscriptionLease lease = new SubscriptionLease();

@@ -65,7 +65,7 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void defaultsComeFromApplicationsExecutor() {
+    void defaultsComeFromCustomExecutorBean() {
         LockContext.with(Desk.class, LowPriorityExecutorConfiguration.class)
                 .withPropertyValues("desk.timeout=1h")
                 .run(app -> {
@@ -79,7 +79,7 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void methodsWithDifferentNamesShareAKey() {
+    void methodsWithSameKeyRunSequentially() {
         LockContext.with(Desk.class, LowPriorityExecutorConfiguration.class)
                 .withPropertyValues("desk.timeout=1h")
                 .run(app -> {
@@ -255,7 +255,7 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void nestedCallSharesTheOuterSlot() {
+    void nestedCallSharesOuterExecutionSlot() {
         run((app, desk, executor) -> assertThat(desk.plain(() -> desk.described("7", () -> "nested")))
                 .isEqualTo("nested"));
     }
@@ -268,10 +268,10 @@ class SynchronousOperationTests {
 
     @Test
     void annotatedInterfaceMethodRunsAsOperation() {
-        OperationContexts.with(Clerk.class)
+        OperationContexts.with(ServiceImpl.class)
                 .withPropertyValues("spring.aop.proxy-target-class=false")
                 .run(app -> assertThat(app.getBean(Service.class).serve()).isEqualTo("Service.serve"));
-        OperationContexts.with(Clerk.class)
+        OperationContexts.with(ServiceImpl.class)
                 .run(app -> assertThat(app.getBean(Service.class).serve()).isEqualTo("Service.serve"));
     }
 
@@ -338,11 +338,11 @@ class SynchronousOperationTests {
         String serve();
     }
 
-    static class Clerk implements Service {
+    static class ServiceImpl implements Service {
 
         private final ObjectProvider<AtomicOperationExecutor> executor;
 
-        Clerk(ObjectProvider<AtomicOperationExecutor> executor) {
+        ServiceImpl(ObjectProvider<AtomicOperationExecutor> executor) {
             this.executor = executor;
         }
 

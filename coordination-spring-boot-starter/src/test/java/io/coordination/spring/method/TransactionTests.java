@@ -104,7 +104,7 @@ class TransactionTests {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() -> locks.run(
                             Resource.named("programmatic"),
-                            lease -> transaction(app).executeWithoutResult(status -> {
+                            lease -> transactionTemplate(app).executeWithoutResult(status -> {
                                 sales.insertSale();
                                 time.expire(lease);
                             })))
@@ -119,7 +119,7 @@ class TransactionTests {
             SalesService sales = prepareSales(app);
             OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            transaction(app).executeWithoutResult(status -> {
+            transactionTemplate(app).executeWithoutResult(status -> {
                 sales.sell(() -> {});
                 assertThat(locks.locks()).hasSize(1);
                 assertThat(locks.current()).map(Lease::resource).contains(SALE);
@@ -137,7 +137,7 @@ class TransactionTests {
             SalesService sales = prepareSales(app);
             OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            transaction(app).executeWithoutResult(status -> {
+            transactionTemplate(app).executeWithoutResult(status -> {
                 sales.sell(() -> {});
                 status.setRollbackOnly();
             });
@@ -153,7 +153,7 @@ class TransactionTests {
             SalesService sales = prepareSales(app);
             OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            assertThatThrownBy(() -> transaction(app).executeWithoutResult(status -> {
+            assertThatThrownBy(() -> transactionTemplate(app).executeWithoutResult(status -> {
                         sales.sellWithShortLease(() -> {});
                         time.expire(locks.current().orElseThrow());
                     }))
@@ -170,7 +170,7 @@ class TransactionTests {
             OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             CompletableFuture<String> work = new CompletableFuture<>();
-            CompletableFuture<String> result = transaction(app).execute(status -> {
+            CompletableFuture<String> result = transactionTemplate(app).execute(status -> {
                 CompletableFuture<String> pending = sales.sellAsync(work);
                 CompletableFuture<String> alreadyCompleted =
                         sales.sellAsync(CompletableFuture.completedFuture("quick"));
@@ -191,7 +191,7 @@ class TransactionTests {
         return app.getBean(SalesService.class);
     }
 
-    private static TransactionTemplate transaction(AssertableApplicationContext app) {
+    private static TransactionTemplate transactionTemplate(AssertableApplicationContext app) {
         return new TransactionTemplate(app.getBean(PlatformTransactionManager.class));
     }
 

@@ -57,7 +57,7 @@ class JobMetersTests {
     }
 
     @Test
-    void excessJobsShareGaugesWithWorstValues() {
+    void excessJobsShareGaugesThatReportWorstValue() {
         IntStream.rangeClosed(0, LimitedNames.MAX_NAMES).forEach(number -> fixture.add("job-" + number, SUCCESS));
         fixture.add("last", FAILURE);
         fixture.time.advance(Duration.ofSeconds(1));

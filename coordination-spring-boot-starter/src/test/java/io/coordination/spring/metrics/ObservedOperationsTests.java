@@ -76,7 +76,7 @@ class ObservedOperationsTests {
     }
 
     @Test
-    void submitterObservationIsParentOnAnotherThread() {
+    void submitterObservationIsParentAcrossThreads() {
         // Create the executor first, because a registry without a handler starts only no-op observations
         AtomicOperationExecutor operations = operations();
         Observation request = Observation.start("request", observations);

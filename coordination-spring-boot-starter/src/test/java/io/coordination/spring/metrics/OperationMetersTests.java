@@ -105,7 +105,7 @@ class OperationMetersTests {
 
         await().untilAsserted(() -> {
             assertThat(timerCount("medium", "failed", "IllegalStateException")).isEqualTo(1);
-            assertThat(rollbacks("success")).isEqualTo(1);
+            assertThat(rollbackCount("success")).isEqualTo(1);
         });
     }
 
@@ -121,7 +121,7 @@ class OperationMetersTests {
 
         assertThatThrownBy(() -> operations.execute(failing)).isInstanceOf(IllegalStateException.class);
 
-        await().untilAsserted(() -> assertThat(rollbacks("failed")).isEqualTo(1));
+        await().untilAsserted(() -> assertThat(rollbackCount("failed")).isEqualTo(1));
     }
 
     @Test
@@ -274,7 +274,7 @@ class OperationMetersTests {
     }
 
     /** Returns the count of the rollback timer, or zero if it does not exist yet. */
-    private long rollbacks(String outcome) {
+    private long rollbackCount(String outcome) {
         return registry
                 .find("coordination.operation.rollback")
                 .tags("executor", "box", "name", "ship", "outcome", outcome)

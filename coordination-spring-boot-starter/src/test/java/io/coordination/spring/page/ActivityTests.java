@@ -34,7 +34,7 @@ class ActivityTests {
     private final ActivityCounters counters = new ActivityCounters();
 
     @Test
-    void stepsAreAlignedDespiteDifferentClocksAndUptimes() {
+    void chartPointsAlignDespiteDifferentClocksAndUptimes() {
         Activity longRunning =
                 activity(-77_000 * SECOND, 240, i -> new Counts(10L * i, 10_000L * i, 0), new Gauges(1, 2, 3, 40L));
         Activity justStarted =
@@ -83,15 +83,15 @@ class ActivityTests {
 
     @Test
     void permitsOfSameLockShareOneRow() {
-        waitFor(SEAT, 1);
-        waitFor(new Permit(SEAT, 1, 2).resource(), 3);
+        recordWait(SEAT, 1);
+        recordWait(new Permit(SEAT, 1, 2).resource(), 3);
 
         assertThat(counters.contended.top(10)).containsExactly(new Contention("seat", "12", 2, 0, 4_000, 3_000));
     }
 
     @Test
     void excessKeysAreCountedUnderLockName() {
-        IntStream.range(0, 1_000).forEach(key -> waitFor(Resource.of("seat", "" + key), 1));
+        IntStream.range(0, 1_000).forEach(key -> recordWait(Resource.of("seat", "" + key), 1));
 
         assertThat(counters.contended.top(1_000))
                 .hasSize(ContendedLocks.MAX_KEYS + 1)
@@ -100,8 +100,8 @@ class ActivityTests {
     }
 
     @Test
-    void waitIsDroppedAfterFifteenMinutes() {
-        waitFor(SEAT, 1);
+    void contentionExpiresAfterFifteenMinutes() {
+        recordWait(SEAT, 1);
         IntStream.range(0, 14).forEach(minute -> counters.contended.startNextMinute());
         assertThat(counters.contended.top(10)).hasSize(1);
 
@@ -111,8 +111,8 @@ class ActivityTests {
 
     @Test
     void contendedLocksAreSummedAcrossInstancesWithHiddenKeys() {
-        waitFor(SEAT, 2);
-        waitFor(Resource.named("report"), 3);
+        recordWait(SEAT, 2);
+        recordWait(Resource.named("report"), 3);
         Activity activity = new Activity(List.of(), Gauges.ZERO, counters.contended.top(10));
         ActivitySection section = new ActivitySection(List.of(snapshot("a", activity), snapshot("b", activity)), "a");
 
@@ -131,7 +131,7 @@ class ActivityTests {
         assertThat(codec.read(codec.write(activity), Activity.class)).isEqualTo(activity);
     }
 
-    private void waitFor(Resource resource, int millis) {
+    private void recordWait(Resource resource, int millis) {
         counters.waiting(resource);
         counters.acquired(resource, TOKEN, Duration.ofMillis(millis), true);
     }

@@ -40,7 +40,7 @@ class JobSectionTests {
     }
 
     @Test
-    void manyOverdueJobsAreCounted() {
+    void manyOverdueJobsAreSummarized() {
         JobRow[] jobs = IntStream.range(0, 500)
                 .mapToObj(number -> job("job-" + number, true))
                 .toArray(JobRow[]::new);

@@ -38,22 +38,23 @@ class PageAccessTests {
             strings = {"endpoints.access.max-permitted", "endpoints.access.default", "endpoint.coordinationpage.access"
             })
     void readOnlyInstanceNeitherOffersNorRunsActions(String property) throws InterruptedException {
-        ConfigurableApplicationContext open = start("open", Application.class);
-        eventually(() ->
-                assertThat(overview(open).at("/leaders/0/action").isObject()).isTrue());
-        ConfigurableApplicationContext capped =
+        ConfigurableApplicationContext unrestricted = start("open", Application.class);
+        eventually(
+                () -> assertThat(overview(unrestricted).at("/leaders/0/action").isObject())
+                        .isTrue());
+        ConfigurableApplicationContext readOnly =
                 start("capped", Application.class, "--management." + property + "=read-only");
 
-        try (Lease cappedLease = acquire(capped, "own");
-                Lease openLease = acquire(open, "other")) {
+        try (Lease readOnlyLease = acquire(readOnly, "own");
+                Lease unrestrictedLease = acquire(unrestricted, "other")) {
             eventually(() -> {
-                JsonNode page = overview(capped);
+                JsonNode page = overview(readOnly);
                 assertThat(page.path("locks")).hasSizeGreaterThan(1);
                 assertThat(page.path("instances").findValuesAsString("answers")).containsExactly("true", "true");
                 assertThat(page.findValues("action")).allMatch(JsonNode::isNull);
             });
             eventually(() -> {
-                JsonNode page = overview(open);
+                JsonNode page = overview(unrestricted);
                 assertThat(page.path("instances").findValuesAsString("answers")).containsExactly("true", "true");
                 assertThat(page.findValues("action"))
                         .filteredOn(JsonNode::isObject)
@@ -61,14 +62,19 @@ class PageAccessTests {
                         .allMatch(action -> action.path("node").asString().equals("open"));
             });
 
-            assertThat(page(open)
-                            .act("release", "capped", "own " + cappedLease.token(), "token", SecurityContext.NONE)
+            assertThat(page(unrestricted)
+                            .act("release", "capped", "own " + readOnlyLease.token(), "token", SecurityContext.NONE)
                             .get("outcome"))
                     .startsWith("Refused: actions are off");
             assertThatExceptionOfType(InvalidEndpointRequestException.class)
-                    .isThrownBy(() -> page(capped)
-                            .act("release", "open", "other " + openLease.token(), "token", SecurityContext.NONE));
-            assertThat(cappedLease.state()).isEqualTo(LeaseState.HELD);
+                    .isThrownBy(() -> page(readOnly)
+                            .act(
+                                    "release",
+                                    "open",
+                                    "other " + unrestrictedLease.token(),
+                                    "token",
+                                    SecurityContext.NONE));
+            assertThat(readOnlyLease.state()).isEqualTo(LeaseState.HELD);
         }
     }
 
@@ -82,13 +88,13 @@ class PageAccessTests {
 
     @Test
     void instanceDoesNotRespondIfCustomResolverDeniesAccess() {
-        ConfigurableApplicationContext open = start("open", Application.class);
-        ConfigurableApplicationContext closed = start("closed", AccessDeniedApplication.class);
+        ConfigurableApplicationContext unrestricted = start("open", Application.class);
+        ConfigurableApplicationContext accessDenied = start("closed", AccessDeniedApplication.class);
 
         eventually(() -> {
-            assertThat(overview(open).path("problems").findValuesAsString("sentence"))
+            assertThat(overview(unrestricted).path("problems").findValuesAsString("sentence"))
                     .contains("closed is linked, but did not answer within 1 s.");
-            assertThat(closed.getBean(PeerChannel.class).counts().refused(Cause.DESTINATION))
+            assertThat(accessDenied.getBean(PeerChannel.class).counts().refused(Cause.DESTINATION))
                     .isPositive();
         });
     }

@@ -24,18 +24,18 @@ class ReleasedSnapshotTests {
 
     @Test
     void chartsListInstanceThatReportsNoActivity() throws Exception {
-        assertThat(new ActivitySection(List.of(read()), "new").charts().withoutData())
+        assertThat(new ActivitySection(List.of(readSnapshot()), "new").charts().withoutData())
                 .containsExactly("old");
     }
 
     @Test
     void holderMethodKeepsReleasedFieldName() throws Exception {
-        assertThat(new String(codec.write(read()), UTF_8)).contains("\"standsIn\":\"Payments.charge\"");
+        assertThat(new String(codec.write(readSnapshot()), UTF_8)).contains("\"standsIn\":\"Payments.charge\"");
     }
 
     @Test
     void remedyDoesNotMentionMissingStack() throws Exception {
-        Problem problem = new WaitGraph(Map.of("old", read()), PageSettings.DEFAULTS)
+        Problem problem = new WaitGraph(Map.of("old", readSnapshot()), PageSettings.DEFAULTS)
                 .problems()
                 .get(0);
 
@@ -43,7 +43,7 @@ class ReleasedSnapshotTests {
         assertThat(problem.remedy()).doesNotContain("stack");
     }
 
-    private Snapshot read() throws Exception {
+    private Snapshot readSnapshot() throws Exception {
         return (Snapshot) codec.read(SNAPSHOT.getBytes(UTF_8), Snapshot.class);
     }
 }

@@ -38,7 +38,7 @@ class PropagatedContextTests {
     }
 
     @Test
-    void valuesMissingOnSubmitterAreCleared() {
+    void valuesNotSetBySubmitterAreCleared() {
         Surrounding surrounding = capture();
         USER.set("bob");
 

@@ -37,7 +37,7 @@ class LastFramesTests {
 
     @ParameterizedTest
     @CsvSource({"DIRECT,graceful,false", "THROUGH_STORE,immediate,false", "LISTED,immediate,true"})
-    void framesAboutClosedSessionsReachAnotherInstance(LinkMode linkMode, String shutdown, boolean hasBrokerExecutor)
+    void framesSentDuringShutdownReachOtherInstance(LinkMode linkMode, String shutdown, boolean hasBrokerExecutor)
             throws Exception {
         var remaining = chats.start("a", linkMode, Object.class);
         var stopping = chats.start(

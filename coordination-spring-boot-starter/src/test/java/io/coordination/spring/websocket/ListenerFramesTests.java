@@ -38,10 +38,10 @@ class ListenerFramesTests {
     private void start(Class<?> listeners) throws Exception {
         a = chats.start("a", LinkMode.DIRECT, listeners, DURABLE_TOPIC_PROPERTY);
         b = chats.start("b", LinkMode.DIRECT, listeners, DURABLE_TOPIC_PROPERTY);
-        ada = browser(a);
+        ada = connectBrowser(a);
     }
 
-    private Browser browser(ConfigurableApplicationContext instance) throws Exception {
+    private Browser connectBrowser(ConfigurableApplicationContext instance) throws Exception {
         Browser browser =
                 chats.connect(instance, "ada").subscribe("/topic/sales").subscribe("/user/queue/orders");
         awaitEarlierFrames(browser);
@@ -56,9 +56,9 @@ class ListenerFramesTests {
     }
 
     private void publish(String topic, String order) throws Exception {
-        PublishOptions handled = PublishOptions.defaults().withGuarantee(Guarantee.HANDLED);
+        PublishOptions untilHandled = PublishOptions.defaults().withGuarantee(Guarantee.HANDLED);
         a.getBean(CrossInstanceSynchronizer.class)
-                .publish(topic, order, handled)
+                .publish(topic, order, untilHandled)
                 .toCompletableFuture()
                 .get(1, TimeUnit.MINUTES);
     }
@@ -96,7 +96,7 @@ class ListenerFramesTests {
     @Test
     void nonDuplicatingSendersCauseNoWarning(CapturedOutput output) throws Exception {
         start(NonDuplicatingListeners.class);
-        Browser secondTab = browser(b);
+        Browser secondTab = connectBrowser(b);
 
         publish("sales", "sale");
         publish("orders", "order");

@@ -72,11 +72,11 @@ class ReleasedFramesTests {
         channel.deliver(FRAMES_DESTINATION, releasedHex);
 
         assertThat(channel.takeSent(FRAMES_DESTINATION)).isEqualTo(releasedHex);
-        Message<?> read = brokerMessages.take();
-        assertThat((byte[]) read.getPayload()).asString(UTF_8).isEqualTo("[1]");
+        Message<?> receivedMessage = brokerMessages.take();
+        assertThat((byte[]) receivedMessage.getPayload()).asString(UTF_8).isEqualTo("[1]");
         Map<String, Object> expected = new HashMap<>(HEADERS);
         expected.keySet().removeAll(List.of(MessageHeaders.ID, MessageHeaders.TIMESTAMP));
-        assertThat(read.getHeaders()).containsAllEntriesOf(expected);
+        assertThat(receivedMessage.getHeaders()).containsAllEntriesOf(expected);
     }
 
     @Test
@@ -100,10 +100,10 @@ class ReleasedFramesTests {
     @Test
     void subscriptionsAreWrittenAndRead() throws Exception {
         String emptyBatch = "0201";
-        String destination = "0400" + "0101" + "082f746f7069632f2a";
-        String session = "0600" + "0102" + "03616461" + "027331";
-        String withoutDestination = "0800" + "0001" + "082f746f7069632f2a";
-        String subscriptionOfSession = "0800" + "0104" + "03626f62" + "027332" + "0130" + "082f746f7069632f2a";
+        String addDestinationBatch = "0400" + "0101" + "082f746f7069632f2a";
+        String addSessionBatch = "0600" + "0102" + "03616461" + "027331";
+        String removeDestinationBatch = "0800" + "0001" + "082f746f7069632f2a";
+        String addSubscriptionBatch = "0800" + "0104" + "03626f62" + "027332" + "0130" + "082f746f7069632f2a";
         String resyncRequest = "01";
         DefaultSimpUserRegistry local = new DefaultSimpUserRegistry();
         SpanningUserRegistry users = new SpanningUserRegistry(local, local);
@@ -115,17 +115,18 @@ class ReleasedFramesTests {
                 new MemberChange(member(null, MemberState.GONE), member(REMOTE_PROCESS, MemberState.UP)));
         assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(emptyBatch);
         subscriptions.onSubscribed("s1", "0", "/topic/*");
-        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(destination);
+        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(addDestinationBatch);
         SimpMessageHeaderAccessor connected = SimpMessageHeaderAccessor.create(SimpMessageType.CONNECT_ACK);
         connected.setSessionId("s1");
         users.onApplicationEvent(new SessionConnectedEvent(
                 this, MessageBuilder.createMessage(new byte[0], connected.getMessageHeaders()), () -> "ada"));
-        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(session);
+        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(addSessionBatch);
         subscriptions.onUnsubscribed("s1", "0");
-        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(withoutDestination);
+        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(removeDestinationBatch);
 
         // The last batch repeats a number, which the receiver treats as a gap
-        for (String batch : List.of(emptyBatch, destination, session, subscriptionOfSession, withoutDestination)) {
+        for (String batch : List.of(
+                emptyBatch, addDestinationBatch, addSessionBatch, addSubscriptionBatch, removeDestinationBatch)) {
             channel.deliver(SUBSCRIPTIONS_DESTINATION, batch);
         }
         assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(resyncRequest);

@@ -55,7 +55,7 @@ class ReplicatedSetTests {
             endpoints.forEach(endpoint -> endpoint.set.onLinked(REMOTE_PROCESS));
             for (int step = 0; step < 300; step++) {
                 int index = random.nextInt(2);
-                step(endpoints.get(index), endpoints.get(1 - index), random);
+                performRandomAction(endpoints.get(index), endpoints.get(1 - index), random);
             }
             for (int round = 0; round < 10; round++) {
                 endpoints.get(round % 2).set.sendHeartbeat();
@@ -68,7 +68,7 @@ class ReplicatedSetTests {
         }
     }
 
-    private static void step(Endpoint endpoint, Endpoint other, SplittableRandom random)
+    private static void performRandomAction(Endpoint endpoint, Endpoint other, SplittableRandom random)
             throws MalformedMessageException {
         List<String> entry = List.of("x".repeat(3_000) + random.nextInt(30));
         switch (random.nextInt(12)) {
@@ -94,7 +94,7 @@ class ReplicatedSetTests {
     /** Eleven of these entries fill a batch, so with 22 entries the last batch is exactly full. */
     @ParameterizedTest
     @ValueSource(ints = {0, 22, 23})
-    void replicaIsCompleteAfterLastBatchAndKeptInResync(int count) throws MalformedMessageException {
+    void replicaIsCompleteAfterLastBatchAndSurvivesResync(int count) throws MalformedMessageException {
         Endpoint sender = new Endpoint();
         Endpoint receiver = new Endpoint();
         IntStream.range(0, count).forEach(i -> sender.set.add(List.of("x".repeat(3_000) + i)));

@@ -52,7 +52,7 @@ class OperationCrashesTests {
     private static final List<String> events = new CopyOnWriteArrayList<>();
     private static final Map<String, String> resultsInRollbacks = new ConcurrentHashMap<>();
     private static final List<Order> refunded = new CopyOnWriteArrayList<>();
-    private static final AtomicBoolean isBankClosed = new AtomicBoolean();
+    private static final AtomicBoolean isBankDown = new AtomicBoolean();
 
     @Autowired
     OperationCrashes crashes;
@@ -148,7 +148,7 @@ class OperationCrashesTests {
         }
 
         void refund(Order order, RollbackContext context) {
-            if (isBankClosed.get()) {
+            if (isBankDown.get()) {
                 throw new IllegalStateException("The bank is down.");
             }
             events.add("refund");
@@ -163,7 +163,7 @@ class OperationCrashesTests {
         events.clear();
         refunded.clear();
         resultsInRollbacks.clear();
-        isBankClosed.set(false);
+        isBankDown.set(false);
     }
 
     private int countTickets() {
@@ -258,12 +258,12 @@ class OperationCrashesTests {
     @Test
     void recoveryFailsUntilTheRollbackSucceeds() {
         crashes.crashAfter("charge", () -> steps.charge(order));
-        isBankClosed.set(true);
+        isBankDown.set(true);
         assertThatThrownBy(crashes::recover)
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("The bank is down.");
 
-        isBankClosed.set(false);
+        isBankDown.set(false);
         crashes.recover();
 
         assertThat(events).containsExactly("charge", "refund");

@@ -166,7 +166,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     /** Acquires the lock once the application has released it. */
     HeldLock hold(Resource resource) {
-        return take(resource, true, () -> {
+        return acquireForOtherInstance(resource, true, () -> {
             awaitRelease(resource);
             partiallyHeld.remove(resource);
         });
@@ -193,7 +193,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     /** Waits until the application holds the lock, then revokes its lease and acquires the lock. */
     HeldLock takeAway(Resource resource) {
-        return take(resource, true, () -> {
+        return acquireForOtherInstance(resource, true, () -> {
             if (!monitor.await(() -> applicationLeases.keySet().stream().anyMatch(Permits.matcher(resource))
                     || findFullyHeldLock(resource) != null)) {
                 throw new IllegalStateException("The application does not hold the lock " + resource
@@ -208,10 +208,10 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     /** Acquires the lock, revoking the lease of any holder. The application may wait for the lock. */
     HeldLock forceAcquire(Resource resource) {
-        return take(resource, false, () -> {});
+        return acquireForOtherInstance(resource, false, () -> {});
     }
 
-    private HeldLock take(Resource resource, boolean failFast, Runnable precondition) {
+    private HeldLock acquireForOtherInstance(Resource resource, boolean failFast, Runnable precondition) {
         List<ApplicationLease> revokedLeases = new ArrayList<>();
         HeldLock held = monitor.call(() -> {
             precondition.run();
@@ -308,7 +308,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     }
 
     /** Releases all locks of the other instance, and waits for its running tasks. */
-    void end() {
+    void reset() {
         monitor.call(() -> List.copyOf(otherInstanceLocks.values())).forEach(this::release);
         monitor.run(partiallyHeld::clear);
         tasks.awaitAll();

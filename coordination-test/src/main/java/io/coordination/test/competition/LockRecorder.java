@@ -48,10 +48,10 @@ final class LockRecorder implements LockObserver {
         monitor.run(() -> {
             // Search backwards, because most leases are short and so are among the latest.
             for (int i = acquisitions.size() - 1; i >= 0; i--) {
-                Acquisition acquired = acquisitions.get(i);
-                if (acquired.resource.equals(ended.resource()) && acquired.token.equals(ended.token())) {
-                    acquired.hasEnded = true;
-                    acquired.loss = ended.loss();
+                Acquisition acquisition = acquisitions.get(i);
+                if (acquisition.resource.equals(ended.resource()) && acquisition.token.equals(ended.token())) {
+                    acquisition.hasEnded = true;
+                    acquisition.loss = ended.loss();
                     return;
                 }
             }
@@ -88,10 +88,10 @@ final class LockRecorder implements LockObserver {
 
     private @Nullable String failureMessage(Resource expected, int startIndex) {
         boolean hasEnded = monitor.await(
-                () -> acquisitionsSince(startIndex, expected).stream().allMatch(acquired -> acquired.hasEnded));
+                () -> acquisitionsSince(startIndex, expected).stream().allMatch(acquisition -> acquisition.hasEnded));
         return monitor.<@Nullable String>call(() -> {
-            List<Acquisition> acquired = acquisitionsSince(startIndex, expected);
-            if (acquired.isEmpty()) {
+            List<Acquisition> matching = acquisitionsSince(startIndex, expected);
+            if (matching.isEmpty()) {
                 return "Expected the call to take the lock " + expected + ", but it took "
                         + describeActual(expected, startIndex);
             }
@@ -101,7 +101,7 @@ final class LockRecorder implements LockObserver {
                         + " when the returned stage completes, or when an enclosing transaction ends: wait for"
                         + " that within the call.";
             }
-            return acquired.stream()
+            return matching.stream()
                     .filter(acquisition -> acquisition.loss != null)
                     .findFirst()
                     .map(lost ->
@@ -112,11 +112,12 @@ final class LockRecorder implements LockObserver {
 
     private String describeActual(Resource expected, int startIndex) {
         if (acquisitions.subList(0, startIndex).stream()
-                .anyMatch(acquired -> Permits.matcher(expected).test(acquired.resource) && !acquired.hasEnded)) {
+                .anyMatch(
+                        acquisition -> Permits.matcher(expected).test(acquisition.resource) && !acquisition.hasEnded)) {
             return "none: the application already held it before the call.";
         }
         List<Resource> otherResources = acquisitions.subList(startIndex, acquisitions.size()).stream()
-                .map(acquired -> acquired.resource)
+                .map(acquisition -> acquisition.resource)
                 .toList();
         return otherResources.isEmpty()
                 ? "none. An annotated method takes its lock only when it is called on a bean of the"
@@ -126,7 +127,7 @@ final class LockRecorder implements LockObserver {
 
     private List<Acquisition> acquisitionsSince(int startIndex, Resource resource) {
         return acquisitions.subList(startIndex, acquisitions.size()).stream()
-                .filter(acquired -> Permits.matcher(resource).test(acquired.resource))
+                .filter(acquisition -> Permits.matcher(resource).test(acquisition.resource))
                 .toList();
     }
 

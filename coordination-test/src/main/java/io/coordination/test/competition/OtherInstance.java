@@ -249,7 +249,7 @@ public final class OtherInstance {
     void reset() {
         reconnects();
         Set.copyOf(groupsWithLeadership).forEach(this::stepsDown);
-        leaseStore.end();
+        leaseStore.reset();
         recorder.reset();
     }
 }

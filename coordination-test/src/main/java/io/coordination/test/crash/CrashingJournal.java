@@ -64,9 +64,9 @@ final class CrashingJournal implements Journal {
 
     private void trigger(Crash crash, String stepId) {
         crashes.put(Intent.attemptIdOf(stepId), crash);
-        Transaction open = journal.transaction();
-        if (open != null) {
-            open.beforeCommit(() -> {
+        Transaction activeTransaction = journal.transaction();
+        if (activeTransaction != null) {
+            activeTransaction.beforeCommit(() -> {
                 throw createCrashException(crash);
             });
         }
@@ -126,8 +126,8 @@ final class CrashingJournal implements Journal {
     public @Nullable StoredStep step(String stepId) {
         Intent copy = droppedCopies.get(stepId);
         if (copy != null) {
-            Progress open = new Progress(Progress.State.OPEN, "", 0, 0, "", Duration.ZERO);
-            return new StoredStep(copy, null, open, true, "", Instant.EPOCH);
+            Progress openProgress = new Progress(Progress.State.OPEN, "", 0, 0, "", Duration.ZERO);
+            return new StoredStep(copy, null, openProgress, true, "", Instant.EPOCH);
         }
         StoredStep step = journal.step(stepId);
         return step == null || findCrash(stepId) == null

@@ -48,7 +48,7 @@ public final class Wires implements AutoCloseable {
      * @param second the name of the other instance
      */
     public void cut(String first, String second) {
-        between(first, second).forEach(Wire::cut);
+        wiresBetween(first, second).forEach(Wire::cut);
     }
 
     /**
@@ -90,13 +90,13 @@ public final class Wires implements AutoCloseable {
         wires.values().forEach(Wire::close);
     }
 
-    private List<Wire> between(String first, String second) {
-        List<Wire> between = new ArrayList<>();
+    private List<Wire> wiresBetween(String first, String second) {
+        List<Wire> matching = new ArrayList<>();
         wires.forEach((route, wire) -> {
             if (route.equals(new Route(first, second)) || route.equals(new Route(second, first))) {
-                between.add(wire);
+                matching.add(wire);
             }
         });
-        return between;
+        return matching;
     }
 }

@@ -21,7 +21,7 @@ final class EventQueue {
     }
 
     /** Runs the next event unless it is later than {@code end}. Returns whether an event ran. */
-    boolean next(long end) {
+    boolean runNext(long end) {
         ScheduledEvent next = events.peek();
         if (next == null || next.at > end) {
             now = Math.max(now, end);

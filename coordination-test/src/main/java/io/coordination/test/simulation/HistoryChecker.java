@@ -100,7 +100,7 @@ final class HistoryChecker {
 
     void write(Lease lease) {
         boolean accepted = registers
-                .computeIfAbsent(lease.resource(), name -> new FencedRegister())
+                .computeIfAbsent(lease.resource(), ignored -> new FencedRegister())
                 .write(lease);
         count(accepted ? "writes" : "writes fenced off");
     }
@@ -168,7 +168,7 @@ final class HistoryChecker {
     }
 
     private FencedMutexHistory history(Resource resource) {
-        return histories.computeIfAbsent(resource, name -> new FencedMutexHistory());
+        return histories.computeIfAbsent(resource, ignored -> new FencedMutexHistory());
     }
 
     void count(String counter) {

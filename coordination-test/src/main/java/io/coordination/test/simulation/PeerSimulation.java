@@ -42,19 +42,19 @@ public final class PeerSimulation {
      */
     public PeerSimulation(long seed, boolean traced) {
         this.random = new SplittableRandom(seed);
-        SimulationSetting setting = SimulationSetting.random(random);
+        SimulationSettings settings = SimulationSettings.random(random);
         this.checker = new HistoryChecker(eventQueue, traced);
-        checker.occurredFaults.coldStartAllowed = setting.fresh();
-        checker.log("%s", setting);
+        checker.occurredFaults.coldStartAllowed = settings.fresh();
+        checker.log("%s", settings);
         this.network = new SimulatedNetwork(
                 eventQueue,
                 random.split(),
-                setting.lossRate(),
-                setting.duplicationRate(),
-                NANOS_PER_MILLI * setting.delayMillis());
+                settings.lossRate(),
+                settings.duplicationRate(),
+                NANOS_PER_MILLI * settings.delayMillis());
         this.nodes =
-                new SimulatedNodes(eventQueue, random.split(), setting, network, checker, this::scheduleNextRequest);
-        this.faults = new SimulatedFaults(eventQueue, random.split(), setting, network, nodes, checker);
+                new SimulatedNodes(eventQueue, random.split(), settings, network, checker, this::scheduleNextRequest);
+        this.faults = new SimulatedFaults(eventQueue, random.split(), settings, network, nodes, checker);
     }
 
     /**
@@ -84,7 +84,7 @@ public final class PeerSimulation {
     // ---- phases
 
     private void runUntil(long end) {
-        while (eventQueue.next(end)) {
+        while (eventQueue.runNext(end)) {
             checker.check();
         }
     }
@@ -100,7 +100,7 @@ public final class PeerSimulation {
             }
         }
         long end = eventQueue.now() + RECOVERY_PHASE_NANOS;
-        while (unservedWaiters > 0 && eventQueue.next(end)) {
+        while (unservedWaiters > 0 && eventQueue.runNext(end)) {
             checker.check();
         }
         if (unservedWaiters > 0) {

@@ -19,13 +19,13 @@ final class Rollout {
     private static final int MIN_VOTERS = 3;
 
     private final List<String> candidates;
-    private final Map<String, List<String>> listsByNode = new HashMap<>();
+    private final Map<String, List<String>> voterListsByNode = new HashMap<>();
     private List<String> voters;
     private List<String> previousVoters;
 
-    Rollout(List<String> candidates, int voters) {
+    Rollout(List<String> candidates, int voterCount) {
         this.candidates = candidates;
-        this.voters = candidates.subList(0, voters);
+        this.voters = candidates.subList(0, voterCount);
         this.previousVoters = this.voters;
     }
 
@@ -38,8 +38,8 @@ final class Rollout {
     }
 
     List<String> assignVoterList(String node, boolean useTargetList) {
-        List<String> list = useTargetList ? voters : listsByNode.getOrDefault(node, voters);
-        listsByNode.put(node, list);
+        List<String> list = useTargetList ? voters : voterListsByNode.getOrDefault(node, voters);
+        voterListsByNode.put(node, list);
         return list;
     }
 

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedFaults {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final long RECENT_WINDOW = 3 * SimulatedNodes.GRANT_DURATION_NANOS;
+    private static final long RECENT_WINDOW_NANOS = 3 * SimulatedNodes.GRANT_DURATION_NANOS;
 
     private final EventQueue eventQueue;
     private final SplittableRandom random;
-    private final SimulationSetting setting;
+    private final SimulationSettings settings;
     private final SimulatedNetwork network;
     private final SimulatedNodes nodes;
     private final HistoryChecker checker;
@@ -20,13 +20,13 @@ final class SimulatedFaults {
     SimulatedFaults(
             EventQueue eventQueue,
             SplittableRandom random,
-            SimulationSetting setting,
+            SimulationSettings settings,
             SimulatedNetwork network,
             SimulatedNodes nodes,
             HistoryChecker checker) {
         this.eventQueue = eventQueue;
         this.random = random;
-        this.setting = setting;
+        this.settings = settings;
         this.network = network;
         this.nodes = nodes;
         this.checker = checker;
@@ -46,7 +46,7 @@ final class SimulatedFaults {
         if (ended) {
             return;
         }
-        for (int i = 0; i < setting.faultsPerGrant(); i++) {
+        for (int i = 0; i < settings.faultsPerGrant(); i++) {
             eventQueue.schedule(random.nextLong(SimulatedNodes.GRANT_DURATION_NANOS), this::injectFault);
         }
         eventQueue.schedule(SimulatedNodes.GRANT_DURATION_NANOS, this::scheduleFaults);
@@ -58,7 +58,7 @@ final class SimulatedFaults {
         }
         String node = nodes.randomNode();
         SimulatedProcess process = nodes.newestProcesses.get(node);
-        if (setting.rollouts() && random.nextInt(3) == 0) {
+        if (settings.rollouts() && random.nextInt(3) == 0) {
             nodes.rollOut();
             return;
         }
@@ -92,7 +92,7 @@ final class SimulatedFaults {
 
     /** Decides whether the data directory survives a crash. */
     private void maybeLoseDataDirectory(String node) {
-        if (setting.dataDirectories() && random.nextInt(4) == 0) {
+        if (settings.dataDirectories() && random.nextInt(4) == 0) {
             checker.count("data directories lost");
             nodes.disk(node).erase();
             checker.occurredFaults.floorsLost = true;
@@ -105,7 +105,7 @@ final class SimulatedFaults {
      */
     private void startDuplicateProcess(String node, @Nullable SimulatedProcess process) {
         boolean injected =
-                setting.isInjected(Exemption.TWO_LIVE_PROCESSES) || setting.isInjected(Exemption.FRESH_WITH_SURVIVOR);
+                settings.isInjected(Exemption.TWO_LIVE_PROCESSES) || settings.isInjected(Exemption.FRESH_WITH_SURVIVOR);
         if (process == null
                 || nodes.olderProcesses.containsKey(node)
                 || !injected && process.group.voters().contains(node)) {
@@ -129,17 +129,18 @@ final class SimulatedFaults {
         if (process == null || !process.machine.isRunning()) {
             return;
         }
-        if (suspended && process.machine.wasSetBack(RECENT_WINDOW) && !tryAllowBothClockFaults()) {
+        if (suspended && process.machine.wasSetBack(RECENT_WINDOW_NANOS) && !tryAllowBothClockFaults()) {
             return;
         }
-        long length = random.nextLong(SimulatedNodes.GRANT_DURATION_NANOS + SimulatedNodes.GRANT_DURATION_NANOS / 2);
+        long durationNanos =
+                random.nextLong(SimulatedNodes.GRANT_DURATION_NANOS + SimulatedNodes.GRANT_DURATION_NANOS / 2);
         checker.count(suspended ? "suspensions" : "pauses");
-        checker.log("%s is %s for %s ms", process, suspended ? "suspended" : "paused", length / NANOS_PER_MILLI);
+        checker.log("%s is %s for %s ms", process, suspended ? "suspended" : "paused", durationNanos / NANOS_PER_MILLI);
         process.machine.pause();
-        eventQueue.schedule(length, () -> {
+        eventQueue.schedule(durationNanos, () -> {
             if (!process.machine.isRunning() && nodes.newestProcesses.get(process.id.nodeId()) == process) {
                 checker.log("%s resumes", process);
-                process.machine.resume(suspended ? length : 0);
+                process.machine.resume(suspended ? durationNanos : 0);
             }
         });
     }
@@ -167,8 +168,8 @@ final class SimulatedFaults {
     }
 
     private void stepWallClock(@Nullable SimulatedProcess process) {
-        boolean isClockStopped =
-                process != null && (!process.machine.isRunning() || process.machine.wasClockStopped(RECENT_WINDOW));
+        boolean isClockStopped = process != null
+                && (!process.machine.isRunning() || process.machine.wasClockStopped(RECENT_WINDOW_NANOS));
         if (process != null && (!isClockStopped || tryAllowBothClockFaults())) {
             checker.count("clock steps");
             process.machine.setWallOffset(nodes.randomWallClockOffset());
@@ -176,7 +177,7 @@ final class SimulatedFaults {
     }
 
     private boolean tryAllowBothClockFaults() {
-        boolean injected = setting.isInjected(Exemption.BOTH_CLOCKS_LIE);
+        boolean injected = settings.isInjected(Exemption.BOTH_CLOCKS_LIE);
         checker.occurredFaults.clockSetBackAndStopped |= injected;
         return injected;
     }

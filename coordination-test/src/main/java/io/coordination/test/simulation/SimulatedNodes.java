@@ -36,7 +36,7 @@ final class SimulatedNodes {
 
     private final EventQueue eventQueue;
     private final SplittableRandom random;
-    private final SimulationSetting setting;
+    private final SimulationSettings settings;
     private final SimulatedNetwork network;
     private final HistoryChecker checker;
     private final Rollout rollout;
@@ -52,22 +52,22 @@ final class SimulatedNodes {
     SimulatedNodes(
             EventQueue eventQueue,
             SplittableRandom random,
-            SimulationSetting setting,
+            SimulationSettings settings,
             SimulatedNetwork network,
             HistoryChecker checker,
             Consumer<SimulatedProcess> onStart) {
         this.eventQueue = eventQueue;
         this.random = random;
-        this.setting = setting;
+        this.settings = settings;
         this.network = network;
         this.checker = checker;
         this.onStart = onStart;
-        int maxVoters = setting.rollouts() ? 5 : setting.voters();
+        int maxVoters = settings.rollouts() ? 5 : settings.voters();
         for (int i = 1; i <= maxVoters; i++) {
             nodeIds.add("voter-" + i);
         }
-        this.rollout = new Rollout(List.copyOf(nodeIds), setting.voters());
-        for (int i = 1; i <= setting.workers(); i++) {
+        this.rollout = new Rollout(List.copyOf(nodeIds), settings.voters());
+        for (int i = 1; i <= settings.workers(); i++) {
             nodeIds.add("worker-" + i);
         }
     }
@@ -93,10 +93,10 @@ final class SimulatedNodes {
         List<String> voters = rollout.assignVoterList(node, usesCurrentVoters);
         SimulatedMachine machine = new SimulatedMachine(eventQueue, randomClockRate(), randomWallClockOffset());
         SimulatedProcess process =
-                new SimulatedProcess(new ProcessId(node, incarnation), group(voters), machine, this::send, member -> {
-                    member.previousVoters(rollout.previousVotersFor(voters)).fresh(setting.fresh());
-                    if (setting.dataDirectories()) {
-                        member.tokenCeiling(disk(node).createTokenCeiling(machine));
+                new SimulatedProcess(new ProcessId(node, incarnation), group(voters), machine, this::send, builder -> {
+                    builder.previousVoters(rollout.previousVotersFor(voters)).fresh(settings.fresh());
+                    if (settings.dataDirectories()) {
+                        builder.tokenCeiling(disk(node).createTokenCeiling(machine));
                     }
                 });
         newestProcesses.put(node, process);
@@ -106,12 +106,12 @@ final class SimulatedNodes {
     }
 
     private PeerGroup group(List<String> voters) {
-        return new PeerGroup(voters, Duration.ofNanos(GRANT_DURATION_NANOS), Duration.ofSeconds(1), !setting.fresh());
+        return new PeerGroup(voters, Duration.ofNanos(GRANT_DURATION_NANOS), Duration.ofSeconds(1), !settings.fresh());
     }
 
     private double randomClockRate() {
         double maxDrift = 0.01;
-        if (setting.isInjected(Exemption.CLOCK_RATES) && random.nextInt(3) == 0) {
+        if (settings.isInjected(Exemption.CLOCK_RATES) && random.nextInt(3) == 0) {
             maxDrift = 0.2;
             checker.occurredFaults.rateBeyondOnePercent = true;
         }
@@ -119,7 +119,7 @@ final class SimulatedNodes {
     }
 
     int randomWallClockOffset() {
-        if (setting.isInjected(Exemption.WALL_CLOCKS) && random.nextInt(3) == 0) {
+        if (settings.isInjected(Exemption.WALL_CLOCKS) && random.nextInt(3) == 0) {
             checker.occurredFaults.wallClocksTooFarApart = true;
             return random.nextInt(10 * MAX_WALL_OFFSET_MICROS);
         }
@@ -166,7 +166,7 @@ final class SimulatedNodes {
     }
 
     void kill(SimulatedProcess process) {
-        checker.occurredFaults.floorsLost |= !setting.dataDirectories();
+        checker.occurredFaults.floorsLost |= !settings.dataDirectories();
         process.machine.kill();
         process.leaseStore.close();
         checker.onDied(process);

@@ -110,8 +110,8 @@ class OtherInstanceTests {
     }
 
     @Test
-    void takesAwayLockThatAnotherThreadIsAcquiring(DistributedLockManager locks, OtherInstance otherInstance) {
-        CompletableFuture<?> application = CompletableFuture.runAsync(() -> {
+    void lockCanBeTakenAwayFromAnotherThread(DistributedLockManager locks, OtherInstance otherInstance) {
+        CompletableFuture<?> applicationTask = CompletableFuture.runAsync(() -> {
             try {
                 locks.run(REPORT, lease -> {
                     CompletableFuture<LeaseLoss> lost = new CompletableFuture<>();
@@ -125,7 +125,7 @@ class OtherInstanceTests {
 
         otherInstance.takesAway("report", 11);
 
-        assertThat(application)
+        assertThat(applicationTask)
                 .failsWithin(Duration.ofMinutes(1))
                 .withThrowableThat()
                 .withCauseInstanceOf(LeaseLostException.class);

@@ -49,8 +49,8 @@ class TestIsolationTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
-    void failureOnOtherInstancesThreadFailsTheTest(
-            String run, DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+    void failureOnOtherInstanceThreadFailsTest(String run, DistributedLockManager locks, OtherInstance otherInstance)
+            throws Exception {
         otherInstance.holds("seat").untilAsked(() -> {
             throw new java.io.IOException("out of paper");
         });

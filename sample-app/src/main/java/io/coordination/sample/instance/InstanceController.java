@@ -44,12 +44,12 @@ class InstanceController {
 
     private List<InstanceView> toViews(Map<String, JsonNode> reports, Map<String, JsonNode> ready) {
         return instances.addresses().entrySet().stream()
-                .map(instance -> new InstanceView(
-                        instance.getKey(),
-                        instance.getValue(),
-                        instance.getKey().equals(instances.self()),
-                        ready.containsKey(instance.getKey()),
-                        reports.get(instance.getKey())))
+                .map(entry -> new InstanceView(
+                        entry.getKey(),
+                        entry.getValue(),
+                        entry.getKey().equals(instances.self()),
+                        ready.containsKey(entry.getKey()),
+                        reports.get(entry.getKey())))
                 .toList();
     }
 }

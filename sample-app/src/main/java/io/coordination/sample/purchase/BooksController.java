@@ -12,16 +12,16 @@ import org.springframework.web.bind.annotation.RestController;
 class BooksController {
 
     private final JdbcClient jdbc;
-    private final EveningShow evening;
+    private final EveningShow eveningShow;
 
-    BooksController(JdbcClient jdbc, EveningShow evening) {
+    BooksController(JdbcClient jdbc, EveningShow eveningShow) {
         this.jdbc = jdbc;
-        this.evening = evening;
+        this.eveningShow = eveningShow;
     }
 
     @GetMapping("/evening/books")
     Books evening() {
-        return books(evening.current().id());
+        return books(eveningShow.current().id());
     }
 
     /** Returns the accounting totals of a show. All totals are zero if the show does not exist. */
@@ -35,7 +35,7 @@ class BooksController {
                         from payment join seat on seat.id = payment.seat_id
                         where seat.show_id = :show""")
                 .param("show", id)
-                .query((row, number) -> new Books(
+                .query((row, rowNumber) -> new Books(
                         row.getInt("tickets"),
                         row.getInt("charges"),
                         row.getInt("refunds"),

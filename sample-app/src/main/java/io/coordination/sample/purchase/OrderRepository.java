@@ -43,28 +43,28 @@ class OrderRepository {
      * @throws PurchaseRefusedException if the transition is not allowed, or a later lock holder has already written
      */
     @Transactional
-    public void updateState(String order, OrderState targetState) {
+    public void updateState(String orderId, OrderState targetState) {
         Lease lease = locks.current().orElseThrow();
-        AtomicStateManager<OrderState, Void> state = states.of(OrderState.ORDER, order, lease);
-        if (!tryTransition(state, targetState)) {
+        AtomicStateManager<OrderState, Void> stateManager = states.of(OrderState.ORDER, orderId, lease);
+        if (!tryTransition(stateManager, targetState)) {
             throw new PurchaseRefusedException(
                     HttpStatus.CONFLICT,
-                    "The order is " + state.state() + ", and cannot change to " + targetState + ".");
+                    "The order is " + stateManager.state() + ", and cannot change to " + targetState + ".");
         }
     }
 
     /** Ends an order whose steps were rolled back. Does nothing if the order has already ended, or does not exist. */
     @Transactional
-    public void cancel(String order) {
-        state(order)
+    public void cancel(String orderId) {
+        findState(orderId)
                 .filter(state -> !OrderState.ORDER.ends().contains(state))
                 .ifPresent(state ->
-                        updateState(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED));
+                        updateState(orderId, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED));
     }
 
-    private static boolean tryTransition(AtomicStateManager<OrderState, Void> state, OrderState targetState) {
+    private static boolean tryTransition(AtomicStateManager<OrderState, Void> stateManager, OrderState targetState) {
         try {
-            return state.transitionTo(targetState).isDone();
+            return stateManager.transitionTo(targetState).isDone();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -72,12 +72,12 @@ class OrderRepository {
     }
 
     /** Returns the state of an order, or an empty result if there is no such order. */
-    Optional<OrderState> state(String order) {
+    Optional<OrderState> findState(String orderId) {
         boolean isKnown = jdbc.sql("select count(*) from purchase where id = :id")
-                        .param("id", order)
+                        .param("id", orderId)
                         .query(Integer.class)
                         .single()
                 > 0;
-        return isKnown ? Optional.of(states.of(OrderState.ORDER, order).state()) : Optional.empty();
+        return isKnown ? Optional.of(states.of(OrderState.ORDER, orderId).state()) : Optional.empty();
     }
 }

@@ -85,7 +85,7 @@ class PurchaseController {
         boolean isRunningLocally =
                 operations.find(Purchases.OPERATION + ":" + key).isPresent();
         OrderState state =
-                timelines.findLatestOrderId(key).flatMap(orders::state).orElse(null);
+                timelines.findLatestOrderId(key).flatMap(orders::findState).orElse(null);
         boolean finished = !isRunningLocally && state != OrderState.RESERVED && state != OrderState.PAID;
         List<Timelines.Entry> entries = timelines.entries(key);
         return entries.isEmpty()

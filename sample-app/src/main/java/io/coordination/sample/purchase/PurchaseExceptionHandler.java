@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 class PurchaseExceptionHandler {
 
     @ExceptionHandler
-    ProblemDetail refused(PurchaseRefusedException e) {
+    ProblemDetail handleRefusal(PurchaseRefusedException e) {
         return ProblemDetail.forStatusAndDetail(e.status(), message(e));
     }
 
@@ -24,7 +24,7 @@ class PurchaseExceptionHandler {
     }
 
     @ExceptionHandler({OperationRejectedException.class, OperationCancelledException.class})
-    ProblemDetail rejected(RuntimeException e) {
+    ProblemDetail handleRejection(RuntimeException e) {
         return ProblemDetail.forStatusAndDetail(
                 isDuplicate(e) ? HttpStatus.CONFLICT : HttpStatus.SERVICE_UNAVAILABLE, message(e));
     }

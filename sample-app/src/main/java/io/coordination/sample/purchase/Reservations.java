@@ -56,7 +56,7 @@ class Reservations {
      */
     @Transactional
     void release(Order order) {
-        if (orders.state(order.id()).isEmpty()) {
+        if (orders.findState(order.id()).isEmpty()) {
             // The reservation was never committed
             return;
         }

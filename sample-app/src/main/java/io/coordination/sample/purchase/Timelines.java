@@ -66,7 +66,7 @@ class Timelines {
                         select kind, text, instance, written_at, min(written_at) over () as begun_at
                         from timeline_entry where request_key = :key order by id""")
                 .param("key", requestKey)
-                .query((row, number) -> mapEntry(row))
+                .query((row, rowNumber) -> mapEntry(row))
                 .list();
     }
 
@@ -83,12 +83,12 @@ class Timelines {
                 .update();
     }
 
-    private void add(String requestKey, @Nullable String order, Kind kind, String text) {
+    private void add(String requestKey, @Nullable String orderId, Kind kind, String text) {
         jdbc.sql("""
                         insert into timeline_entry (request_key, purchase, kind, text, instance)
                         values (:key, :purchase, :kind, :text, :instance)""")
                 .param("key", requestKey)
-                .param("purchase", order)
+                .param("purchase", orderId)
                 .param("kind", kind.name())
                 .param("text", text)
                 .param("instance", instances.self())

@@ -41,7 +41,7 @@ class RushBoard {
         }
     }
 
-    synchronized Snapshot view() {
+    synchronized Snapshot snapshot() {
         return new Snapshot(running, List.copyOf(results));
     }
 

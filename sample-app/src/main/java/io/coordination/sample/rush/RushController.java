@@ -40,6 +40,6 @@ class RushController {
 
     @GetMapping("/api/rushes/local")
     RushBoard.Snapshot localRushes() {
-        return board.view();
+        return board.snapshot();
     }
 }

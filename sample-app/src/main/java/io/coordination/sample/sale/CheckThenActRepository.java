@@ -33,9 +33,9 @@ public class CheckThenActRepository {
     /**
      * Sells the seat if it is free, or reserved for this buyer.
      *
-     * @param purchase the id of the ticket's purchase, or null for a ticket sold in a load test
+     * @param purchaseId the id of the ticket's purchase, or null for a ticket sold in a load test
      */
-    public SaleOutcome sell(long seatId, String buyer, @Nullable String purchase) {
+    public SaleOutcome sell(long seatId, String buyer, @Nullable String purchaseId) {
         return runIfFree(
                 seatId,
                 buyer,
@@ -45,7 +45,7 @@ public class CheckThenActRepository {
                         .param("seat", seatId)
                         .param("buyer", buyer)
                         .param("signature", ticketSigner.sign(seatId, buyer))
-                        .param("purchase", purchase)
+                        .param("purchase", purchaseId)
                         .update());
     }
 
@@ -63,7 +63,7 @@ public class CheckThenActRepository {
      * Reserves a free seat for a purchase. If the buyer already has a reservation, it stays unchanged, so a rollback
      * keeps it.
      */
-    public SaleOutcome reserveForPurchase(String purchase, long seatId, String buyer) {
+    public SaleOutcome reserveForPurchase(String purchaseId, long seatId, String buyer) {
         return runIfFree(
                 seatId,
                 buyer,
@@ -73,7 +73,7 @@ public class CheckThenActRepository {
                         where id = :seat and (reserved_until is null or reserved_until <= current_timestamp)""")
                         .param("seat", seatId)
                         .param("buyer", buyer)
-                        .param("purchase", purchase)
+                        .param("purchase", purchaseId)
                         .update());
     }
 
@@ -88,7 +88,7 @@ public class CheckThenActRepository {
     }
 
     private SaleOutcome runIfFree(long seatId, String buyer, Runnable action) {
-        Optional<Availability> availability = availability(seatId);
+        Optional<Availability> availability = findAvailability(seatId);
         if (availability.isEmpty()) {
             return new NoSuchSeat(seatId);
         }
@@ -100,7 +100,7 @@ public class CheckThenActRepository {
         return new Done(seatId, buyer);
     }
 
-    private Optional<Availability> availability(long seatId) {
+    private Optional<Availability> findAvailability(long seatId) {
         return jdbc.sql("""
                         select s.row_name, s.seat_number, s.reserved_by,
                                s.reserved_until > current_timestamp as reserved,
@@ -108,7 +108,7 @@ public class CheckThenActRepository {
                         from seat s
                         where s.id = :seat""")
                 .param("seat", seatId)
-                .query((row, number) -> Availability.of(row))
+                .query((row, rowNumber) -> Availability.of(row))
                 .optional();
     }
 

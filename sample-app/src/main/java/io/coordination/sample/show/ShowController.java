@@ -11,16 +11,16 @@ import org.springframework.web.bind.annotation.RestController;
 class ShowController {
 
     private final ShowRepository shows;
-    private final EveningShow evening;
+    private final EveningShow eveningShow;
 
-    ShowController(ShowRepository shows, EveningShow evening) {
+    ShowController(ShowRepository shows, EveningShow eveningShow) {
         this.shows = shows;
-        this.evening = evening;
+        this.eveningShow = eveningShow;
     }
 
     @GetMapping("/evening")
     Show evening() {
-        return evening.current();
+        return eveningShow.current();
     }
 
     @GetMapping("/{id}")

@@ -29,11 +29,11 @@ public class ShowRepository {
     /** Creates a show with the given number of free seats. */
     @Transactional
     public Show create(String title, int seats) {
-        var id = new GeneratedKeyHolder();
+        var keyHolder = new GeneratedKeyHolder();
         jdbc.sql("insert into show (title) values (:title)")
                 .param("title", title)
-                .update(id, "id");
-        long showId = Objects.requireNonNull(id.getKeyAs(Long.class));
+                .update(keyHolder, "id");
+        long showId = Objects.requireNonNull(keyHolder.getKeyAs(Long.class));
         List<Object[]> rows = IntStream.range(0, seats)
                 .mapToObj(i -> new Object[] {showId, rowName(i / SEATS_PER_ROW), i % SEATS_PER_ROW + 1, i})
                 .toList();
@@ -80,7 +80,7 @@ public class ShowRepository {
                         where s.show_id = :show
                         order by s.place""")
                 .param("show", showId)
-                .query((row, number) -> mapSeat(row))
+                .query((row, rowNumber) -> mapSeat(row))
                 .list();
     }
 

@@ -25,12 +25,14 @@ class NewsPublisherTests {
                 refused.add(reason);
             }
         };
-        try (var notStarted = new SynchronizerBuilder(new ProcessId("box-a", 1), new JsonPayloadCodec(new JsonMapper()))
+        try (var unstartedSynchronizer = new SynchronizerBuilder(
+                        new ProcessId("box-a", 1), new JsonPayloadCodec(new JsonMapper()))
                 .observer(observer)
                 .build()) {
             var news = new SeatNews(1, "A1", Change.SOLD, "purchase", "box-a", 7);
 
-            assertThatCode(() -> new NewsPublisher(notStarted).publish(news)).doesNotThrowAnyException();
+            assertThatCode(() -> new NewsPublisher(unstartedSynchronizer).publish(news))
+                    .doesNotThrowAnyException();
         }
         assertThat(refused).containsExactly(Reason.NOT_JOINED);
     }

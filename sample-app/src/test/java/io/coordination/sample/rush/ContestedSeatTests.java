@@ -30,7 +30,7 @@ class ContestedSeatTests {
     }
 
     @Test
-    void smallCrowdCompetesForEverySeat() {
+    void allBuyersCompeteForEachSeatIfThereAreFew() {
         assertThat(ContestedSeat.of(seats(3), 2))
                 .allSatisfy(seat -> assertThat(seat.buyers()).containsExactly("buyer 1", "buyer 2"));
     }

@@ -19,7 +19,7 @@ class RushBoardTests {
         }
 
         assertThat(board.add(result(21))).hasValue(result(1));
-        assertThat(board.view().results()).hasSize(20).first().isEqualTo(result(21));
+        assertThat(board.snapshot().results()).hasSize(20).first().isEqualTo(result(21));
     }
 
     @Test
@@ -27,10 +27,10 @@ class RushBoardTests {
         var rush = new RushBoard.RunningRush(RushKind.WITH_LOCK, 7);
 
         board.markStarted(rush);
-        assertThat(board.view().running()).isEqualTo(rush);
+        assertThat(board.snapshot().running()).isEqualTo(rush);
 
         board.markEnded();
-        assertThat(board.view().running()).isNull();
+        assertThat(board.snapshot().running()).isNull();
     }
 
     @Test

@@ -15,8 +15,8 @@ import org.openjdk.jcstress.infra.results.ZZ_Result;
 @State
 public class HandleStress {
 
-    private final DeterministicEnvironment world = new DeterministicEnvironment();
-    private final DistributedLockManager locks = world.createManager("stress", new LocalLeaseStore(world));
+    private final DeterministicEnvironment environment = new DeterministicEnvironment();
+    private final DistributedLockManager locks = environment.createManager("stress", new LocalLeaseStore(environment));
     private final Lease lease = lease();
     private final Lease other = lease.reenter();
 

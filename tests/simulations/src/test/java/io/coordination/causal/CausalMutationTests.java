@@ -15,7 +15,7 @@ class CausalMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(MAX_SEEDS, seed -> new CausalWalk(seed).run(CausalWalk.STEPS));
     }
 

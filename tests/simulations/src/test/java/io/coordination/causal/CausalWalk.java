@@ -100,10 +100,10 @@ final class CausalWalk {
                 .withPatience(Duration.ofSeconds(1 + random.nextInt(10)));
         this.maxHandlerNanos = (1 + random.nextInt(50)) * NANOS_PER_MILLI;
         this.failureRate = 0.4 * random.nextDouble() * random.nextInt(2);
-        this.options = List.of(options(), options());
+        this.options = List.of(randomOptions(), randomOptions());
     }
 
-    private SubscriberOptions options() {
+    private SubscriberOptions randomOptions() {
         return SubscriberOptions.defaults()
                 .withConcurrency(1 + random.nextInt(2) * random.nextInt(4))
                 .withAttempts(1 + random.nextInt(4))
@@ -128,7 +128,7 @@ final class CausalWalk {
             if (roll < 20) {
                 start(node);
             }
-        } else if (process.end.isFrozen()) {
+        } else if (process.endpoint.isFrozen()) {
             count("steps while frozen");
         } else if (roll < 2 && seed % FREEZE_EVERY == 2) {
             freeze(process);
@@ -140,14 +140,14 @@ final class CausalWalk {
         } else if (roll < (hasInboxes() ? 81 : 83)) {
             log(process.self + " crashes");
             count("crashes");
-            end(process);
+            terminate(process);
         } else if (roll < 84) {
             log(process.self + " leaves");
             process.synchronizer.close();
             count(hasInboxes() ? "stops with an inbox" : "goodbyes");
-            end(process);
+            terminate(process);
         } else if (roll < 92) {
-            cut(node, nodes.get(random.nextInt(nodes.size())));
+            cutLink(node, nodes.get(random.nextInt(nodes.size())));
         } else {
             restoreLink(node, nodes.get(random.nextInt(nodes.size())));
         }
@@ -156,36 +156,36 @@ final class CausalWalk {
     private void start(String node) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
         ProcessId self = new ProcessId(node, incarnation);
-        SimulatedLinks.Endpoint end = links.join(self, nodes.indexOf(node) >= voters);
-        endpoints.put(self, end);
-        WalkProcess process = new WalkProcess(self, end, this);
+        SimulatedLinks.Endpoint endpoint = links.join(self, nodes.indexOf(node) >= voters);
+        endpoints.put(self, endpoint);
+        WalkProcess process = new WalkProcess(self, endpoint, this);
         running.put(node, process);
         membershipChanges++;
         log(self + " starts");
         count("starts");
-        links.connect(end);
+        links.connect(endpoint);
         process.start();
     }
 
-    private void end(WalkProcess process) {
+    private void terminate(WalkProcess process) {
         membershipChanges++;
-        process.end();
-        links.leave(process.end);
+        process.markGone();
+        links.leave(process.endpoint);
         running.remove(process.self.nodeId());
         // Workers have no links to each other.
         wasPartitioned |=
-                running.values().stream().noneMatch(candidate -> !candidate.end.isWorker && candidate.isJoined());
+                running.values().stream().noneMatch(candidate -> !candidate.endpoint.isWorker && candidate.isJoined());
     }
 
     private void freeze(WalkProcess process) {
-        Duration length = Duration.ofMillis(1_500 + random.nextInt(random.nextBoolean() ? 1_500 : 15_000));
-        log(process.self + " is frozen for " + length);
+        Duration duration = Duration.ofMillis(1_500 + random.nextInt(random.nextBoolean() ? 1_500 : 15_000));
+        log(process.self + " is frozen for " + duration);
         count("freezes");
         wasPartitioned = true;
-        process.freeze(length);
+        process.freeze(duration);
     }
 
-    private void cut(String node, String other) {
+    private void cutLink(String node, String other) {
         if (cutsEnabled) {
             log(node + " and " + other + " are cut off from each other");
             links.cut(node, other);
@@ -204,7 +204,7 @@ final class CausalWalk {
         links.heal();
         nodes.stream().filter(node -> !running.containsKey(node)).forEach(this::start);
         advanceTime(settings.patience().toMillis() * 4 + 30_000);
-        int first = history.messages();
+        int firstMessageAfterHealing = history.messageCount();
         for (WalkProcess process : running.values()) {
             if (!process.publish()) {
                 throw createViolation(process.self + " cannot publish after all faults were healed: "
@@ -212,8 +212,8 @@ final class CausalWalk {
             }
         }
         advanceTime(settings.patience().toMillis() * 4 + 30_000);
-        for (int message = 0; message < history.messages(); message++) {
-            checkHandled(message, message >= first);
+        for (int message = 0; message < history.messageCount(); message++) {
+            checkHandled(message, message >= firstMessageAfterHealing);
         }
         running.values().forEach(this::checkQuiescent);
         long before = links.messageCount;
@@ -237,9 +237,9 @@ final class CausalWalk {
             boolean isAccountedFor = process.hasHandled(message)
                     || process.hasSkipped(message)
                     || mayHaveMissedMessages() && process.hasLost(message);
-            int before = process.findHandledPredecessor(message);
-            if (!isAccountedFor && (process.wasJoinedAt(message) || before >= 0)) {
-                throw createViolation(process.self + (before < 0 ? " was present" : " has handled " + before)
+            int predecessor = process.findHandledPredecessor(message);
+            if (!isAccountedFor && (process.wasJoinedAt(message) || predecessor >= 0)) {
+                throw createViolation(process.self + (predecessor < 0 ? " was present" : " has handled " + predecessor)
                         + ", but has not handled message " + message + " of " + history.sender(message));
             }
         }
@@ -312,8 +312,8 @@ final class CausalWalk {
         return random.nextInt(maxPadding);
     }
 
-    void left(WalkProcess observer, MemberLeft left) {
-        boolean hasCapacity = history.messages() < settings.window() && maxPadding == 1;
+    void onMemberLeft(WalkProcess observer, MemberLeft left) {
+        boolean hasCapacity = history.messageCount() < settings.window() && maxPadding == 1;
         long timeout = hasCapacity ? settings.patience().toNanos() : SHORT_TIMEOUT;
         if (left.reason() == Reason.BEHIND) {
             laggingProcesses.add(left.process());
@@ -323,7 +323,7 @@ final class CausalWalk {
             }
         }
         if (left.reason() == Reason.SILENT) {
-            long unlinkedNanos = links.unlinkedNanos(observer.end, endpoints.get(left.process()));
+            long unlinkedNanos = links.unlinkedNanos(observer.endpoint, endpoints.get(left.process()));
             if (unlinkedNanos < timeout) {
                 reportProblem(
                         observer.self + " stopped waiting for " + left.process() + " after " + unlinkedNanos + " ns");

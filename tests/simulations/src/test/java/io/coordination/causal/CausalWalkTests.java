@@ -64,20 +64,20 @@ class CausalWalkTests {
     @ParameterizedTest
     @ValueSource(longs = {1263, 5435, 7592, 12682})
     void orderHoldsAroundDiscardedMessages(long seed) {
-        assertThat(SimulateMessages.violation(seed)).isNull();
+        assertThat(SimulateMessages.findViolation(seed)).isNull();
     }
 
     /** Seeds in which a link is restored to a process that has joined or been frozen in the meantime. */
     @ParameterizedTest
     @ValueSource(longs = {650, 2742, 6138, 9898, 15894})
     void reconnectedProcessIsWaitedFor(long seed) {
-        assertThat(SimulateMessages.violation(seed)).isNull();
+        assertThat(SimulateMessages.findViolation(seed)).isNull();
     }
 
     @Test
-    void stalePhaseFromAnEarlierLinkIsDetected() {
+    void keepingPhaseOfEarlierLinkCausesViolation() {
         assertThat(Mutant.of(Broadcast.class, "remoteProcess.phase = null;", "")
-                        .run(() -> SimulateMessages.violation(2742)))
+                        .run(() -> SimulateMessages.findViolation(2742)))
                 .contains("is DELIVERED, but");
     }
 

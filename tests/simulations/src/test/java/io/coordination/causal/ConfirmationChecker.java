@@ -13,8 +13,8 @@ final class ConfirmationChecker {
     private final WalkProcess publisher;
     private final int message;
     private final Guarantee guarantee;
-    private final int departures;
-    private final int changes;
+    private final int departuresAtPublish;
+    private final int membershipChangesAtPublish;
     private final List<ExpectedReceiver> linked = new ArrayList<>();
     private final List<ExpectedReceiver> indirectlyLinked = new ArrayList<>();
 
@@ -25,11 +25,11 @@ final class ConfirmationChecker {
         this.publisher = publisher;
         this.message = message;
         this.guarantee = guarantee;
-        this.departures = walk.unannouncedDepartures;
-        this.changes = walk.membershipChanges;
+        this.departuresAtPublish = walk.unannouncedDepartures;
+        this.membershipChangesAtPublish = walk.membershipChanges;
         if (guarantee != Guarantee.ACCEPTED && walk.links.isReliable()) {
             for (WalkProcess candidate : walk.running()) {
-                if (candidate.isPresent() && !walk.laggingProcesses.contains(candidate.self)) {
+                if (candidate.isKnownAsJoined() && !walk.laggingProcesses.contains(candidate.self)) {
                     addExpectedReceiver(candidate);
                 }
             }
@@ -38,9 +38,9 @@ final class ConfirmationChecker {
 
     private void addExpectedReceiver(WalkProcess process) {
         ExpectedReceiver expected = new ExpectedReceiver(process, process.joinCount);
-        if (process == publisher || walk.links.areLinked(publisher.end, process.end)) {
+        if (process == publisher || walk.links.areLinked(publisher.endpoint, process.endpoint)) {
             linked.add(expected);
-        } else if (isIndirectlyLinked(process) && !process.end.isFrozen()) {
+        } else if (isIndirectlyLinked(process) && !process.endpoint.isFrozen()) {
             // A frozen process cannot report that it has lost its link, so no other process reports on its behalf
 
             indirectlyLinked.add(expected);
@@ -50,10 +50,10 @@ final class ConfirmationChecker {
     /** Whether some participating process is linked to both the publisher and the given process. */
     private boolean isIndirectlyLinked(WalkProcess process) {
         return walk.running().stream()
-                .anyMatch(other -> other.isPresent()
+                .anyMatch(other -> other.isKnownAsJoined()
                         && !walk.laggingProcesses.contains(other.self)
-                        && walk.links.areLinked(publisher.end, other.end)
-                        && walk.links.areLinked(other.end, process.end));
+                        && walk.links.areLinked(publisher.endpoint, other.endpoint)
+                        && walk.links.areLinked(other.endpoint, process.endpoint));
     }
 
     void onCompletion(MessageId id, Throwable failure) {
@@ -61,11 +61,11 @@ final class ConfirmationChecker {
             return;
         }
         walk.count(failure == null ? "confirmed" : "not confirmed");
-        if (failure != null || walk.unannouncedDepartures != departures) {
+        if (failure != null || walk.unannouncedDepartures != departuresAtPublish) {
             return;
         }
         linked.forEach(candidate -> check(candidate, id));
-        if (walk.membershipChanges == changes) {
+        if (walk.membershipChanges == membershipChangesAtPublish) {
             indirectlyLinked.stream()
                     .filter(candidate -> isIndirectlyLinked(candidate.process))
                     .forEach(candidate -> check(candidate, id));

@@ -55,8 +55,8 @@ final class HappensBefore {
 
     /** Removes a message whose publication was rejected. It must be the most recently recorded message. */
     void removeRejected(int message) {
-        Message withdrawn = messages.remove(message);
-        knownTo(withdrawn.sender).clear(message);
+        Message rejected = messages.remove(message);
+        knownTo(rejected.sender).clear(message);
     }
 
     /** Records that a message was delivered to a process, which therefore knows its whole causal past. */
@@ -89,11 +89,11 @@ final class HappensBefore {
     }
 
     /** Returns the number of the message, or null if it was not published. */
-    Integer number(MessageId id) {
+    Integer numberOf(MessageId id) {
         return numbersById.get(id);
     }
 
-    int messages() {
+    int messageCount() {
         return messages.size();
     }
 

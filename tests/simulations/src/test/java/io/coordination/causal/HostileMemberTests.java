@@ -41,7 +41,7 @@ class HostileMemberTests {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     @Test
-    void otherInstancesNeitherFailNorExceedTheirBounds() throws MalformedMessageException {
+    void randomMessagesCauseNoFailureOrUnboundedGrowth() throws MalformedMessageException {
         // Failures of effects and observers are logged rather than thrown
         ListAppender<ILoggingEvent> failures = new ListAppender<>();
         failures.start();
@@ -125,8 +125,7 @@ class HostileMemberTests {
         private Published published(MessageId id) {
             return published.computeIfAbsent(
                     id,
-                    first ->
-                            new Published(id, ids(), "honest".substring(random.nextInt(3)), text(), Guarantee.HANDLED));
+                    key -> new Published(id, ids(), "honest".substring(random.nextInt(3)), text(), Guarantee.HANDLED));
         }
 
         private Phase phase() {

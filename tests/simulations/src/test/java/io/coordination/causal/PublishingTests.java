@@ -105,16 +105,20 @@ class PublishingTests {
         for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
             publisher.publish("topic", "early");
         }
-        CompletableFuture<Throwable> late = new CompletableFuture<>();
-        CompletableFuture<Throwable> stopped = new CompletableFuture<>();
-        Thread first = startBlockedPublisher(publisher, "late", Duration.ofSeconds(1), late);
-        Thread second = startBlockedPublisher(publisher, "stopped", HOUR, stopped);
+        CompletableFuture<Throwable> timeoutFailure = new CompletableFuture<>();
+        CompletableFuture<Throwable> interruptFailure = new CompletableFuture<>();
+        Thread first = startBlockedPublisher(publisher, "late", Duration.ofSeconds(1), timeoutFailure);
+        Thread second = startBlockedPublisher(publisher, "stopped", HOUR, interruptFailure);
         cluster.advance(Duration.ofMillis(999));
         assertThat(first.getState()).isNotEqualTo(Thread.State.TERMINATED);
         cluster.advance(Duration.ofMillis(1));
-        assertThat(late.get()).isInstanceOf(MessageRefusedException.class).hasMessageContaining("waited PT1S");
+        assertThat(timeoutFailure.get())
+                .isInstanceOf(MessageRefusedException.class)
+                .hasMessageContaining("waited PT1S");
         second.interrupt();
-        assertThat(stopped.get()).isInstanceOf(MessageRefusedException.class).hasMessageContaining("interrupted");
+        assertThat(interruptFailure.get())
+                .isInstanceOf(MessageRefusedException.class)
+                .hasMessageContaining("interrupted");
         isFailing = false;
         cluster.advance(Duration.ofSeconds(5));
         assertThat(handled).containsOnly("early").hasSize(MessageSettings.SMALLEST_WINDOW);
@@ -185,7 +189,7 @@ class PublishingTests {
                 .cause()
                 .isInstanceOfSatisfying(
                         NotConfirmedException.class,
-                        late -> assertThat(late.message()).isEqualTo(new MessageId(publisher.self, 1)))
+                        exception -> assertThat(exception.message()).isEqualTo(new MessageId(publisher.self, 1)))
                 .hasMessageContaining(other.self.toString());
         // The message is still delivered to the instances that have not confirmed it.
         cluster.links.extraLoss = (from, to, body) -> false;
@@ -298,6 +302,8 @@ class PublishingTests {
             }
         }
         cluster.advance(Duration.ofMinutes(1));
-        return instances.stream().flatMap(item -> item.deadLetters.stream()).toList();
+        return instances.stream()
+                .flatMap(instance -> instance.deadLetters.stream())
+                .toList();
     }
 }

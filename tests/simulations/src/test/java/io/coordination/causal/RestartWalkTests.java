@@ -18,7 +18,7 @@ class RestartWalkTests {
     private static final String MISS_VIOLATION = ".* misses .*|.* reports skipped .*";
 
     @Test
-    void gracefulRestartsLoseNothingAndDelayNoPublisher() {
+    void gracefulRestartsCauseNoMessageLossOrDelay() {
         long firstSeed = Long.getLong("walk.seed", 0);
         long seedCount = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", SEEDS);
         Map<String, Long> counts = new TreeMap<>();
@@ -36,7 +36,7 @@ class RestartWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(SEEDS, seed -> new RestartWalk(seed).run());
     }
 

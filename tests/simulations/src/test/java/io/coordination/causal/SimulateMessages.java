@@ -35,14 +35,14 @@ public final class SimulateMessages {
                 walk.run(CausalWalk.STEPS);
             } catch (AssertionError violation) {
                 // Print the full trace of the first violation, and only the first line of later ones.
-                String text = String.valueOf(violation.getMessage());
+                String message = String.valueOf(violation.getMessage());
                 System.out.println(
-                        failed++ == 0 ? text : text.lines().findFirst().orElse(text));
+                        failed++ == 0 ? message : message.lines().findFirst().orElse(message));
             }
             if (options.contains("--each")) {
                 System.out.printf("seed %d after %.1f s: %s%n", seed, (System.nanoTime() - start) / 1e9, walk.counts);
             }
-            walk.counts.forEach((text, count) -> counts.merge(text, count, Long::sum));
+            walk.counts.forEach((counterName, count) -> counts.merge(counterName, count, Long::sum));
         }
         double seconds = (System.nanoTime() - start) / 1e9;
         System.out.printf("%,d walks in %,.0f s, %d failed: %s%n", seedCount, seconds, failed, counts);
@@ -51,22 +51,22 @@ public final class SimulateMessages {
 
     /** Returns a table row with the number of walks needed for each of five detections of the mutation. */
     private static String formatMutationRow(Mutation mutation, long firstSeed, long seedCount) {
-        List<Long> walks = new ArrayList<>();
-        List<String> found = new ArrayList<>();
+        List<Long> walkCounts = new ArrayList<>();
+        List<String> violations = new ArrayList<>();
         long start = firstSeed;
-        for (long seed = firstSeed; seed < firstSeed + seedCount && walks.size() < 5; seed++) {
-            String violation = violation(seed);
+        for (long seed = firstSeed; seed < firstSeed + seedCount && walkCounts.size() < 5; seed++) {
+            String violation = findViolation(seed);
             if (violation != null) {
-                walks.add(seed - start + 1);
-                found.add(violation);
+                walkCounts.add(seed - start + 1);
+                violations.add(violation);
                 start = seed + 1;
             }
         }
-        return "| " + mutation + " | " + walks + " |\n    " + String.join("\n    ", found);
+        return "| " + mutation + " | " + walkCounts + " |\n    " + String.join("\n    ", violations);
     }
 
     /** Returns the first line of the violation that a walk finds, or null if it finds none. */
-    static @Nullable String violation(long seed) {
+    static @Nullable String findViolation(long seed) {
         try {
             new CausalWalk(seed).run(CausalWalk.STEPS);
             return null;

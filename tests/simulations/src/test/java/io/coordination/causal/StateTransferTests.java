@@ -63,30 +63,30 @@ class StateTransferTests {
 
     @Test
     void lateInstanceRestoresStateAndContinues() {
-        PayloadStore early = new PayloadStore();
-        Instance one = cluster.start("one", early.subscriber());
+        PayloadStore earlyStore = new PayloadStore();
+        Instance one = cluster.start("one", earlyStore.subscriber());
         one.publish("topic", "a");
         one.publish("topic", "b");
         cluster.settle();
-        PayloadStore late = new PayloadStore();
-        cluster.start("two", late.subscriber());
+        PayloadStore lateStore = new PayloadStore();
+        cluster.start("two", lateStore.subscriber());
         one.publish("topic", "c");
         cluster.settle();
-        assertThat(late.restoreCount).isEqualTo(1);
-        assertThat(late.payloads).containsExactly("a", "b", "c");
-        assertThat(early.payloads).containsExactly("a", "b", "c");
+        assertThat(lateStore.restoreCount).isEqualTo(1);
+        assertThat(lateStore.payloads).containsExactly("a", "b", "c");
+        assertThat(earlyStore.payloads).containsExactly("a", "b", "c");
     }
 
     @Test
     void failingStateTransferBlocksNoInstance() {
-        PayloadStore early = new PayloadStore();
-        Instance one = cluster.start("one", early.subscriber());
+        PayloadStore earlyStore = new PayloadStore();
+        Instance one = cluster.start("one", earlyStore.subscriber());
         one.publish("topic", "a");
         cluster.settle();
-        early.isBroken = true;
+        earlyStore.isBroken = true;
         PayloadStore second = new PayloadStore();
         cluster.start("two", second.subscriber());
-        early.isBroken = false;
+        earlyStore.isBroken = false;
         PayloadStore third = new PayloadStore();
         third.isBroken = true;
         cluster.start("three", third.subscriber());

@@ -49,7 +49,7 @@ class SubscriberQueueTests {
             observers,
             new SystemTimeSource());
 
-    private SubscriberQueue queue(int concurrency) {
+    private SubscriberQueue createQueue(int concurrency) {
         Subscriber<String> subscriber = Subscriber.of("topic", String.class, this::handle);
         return new SubscriberQueue(
                 subscriber.withOptions(SubscriberOptions.defaults().withConcurrency(concurrency)), handlerCall);
@@ -92,7 +92,7 @@ class SubscriberQueueTests {
 
     @Test
     void concurrencyLimitIsRespected() {
-        SubscriberQueue queue = queue(2);
+        SubscriberQueue queue = createQueue(2);
         addMessagesFrom(queue, "a", "b", "c");
         List<Runnable> started = new ArrayList<>();
         assertThat(startReadyBatches(queue, started)).containsExactly("a", "b");
@@ -102,7 +102,7 @@ class SubscriberQueueTests {
 
     @Test
     void independentMessageOvertakesDependentOne() {
-        SubscriberQueue queue = queue(3);
+        SubscriberQueue queue = createQueue(3);
         addMessagesFrom(queue, "a", "a", "a", "b", "b");
         List<Runnable> started = new ArrayList<>();
         assertThat(startReadyBatches(queue, started)).containsExactly("a", "b");
@@ -115,7 +115,7 @@ class SubscriberQueueTests {
 
     @Test
     void failedMessageBlocksItsSuccessors() {
-        SubscriberQueue queue = queue(2);
+        SubscriberQueue queue = createQueue(2);
         addMessagesFrom(queue, "a", "a");
         List<Runnable> started = new ArrayList<>();
         startReadyBatches(queue, started);
@@ -131,7 +131,7 @@ class SubscriberQueueTests {
 
     @Test
     void nothingOvertakesBarrier() {
-        SubscriberQueue queue = queue(4);
+        SubscriberQueue queue = createQueue(4);
         addMessagesFrom(queue, "a");
         Runnable action = () -> {};
         queue.addBarrier(action);
@@ -147,7 +147,7 @@ class SubscriberQueueTests {
 
     @Test
     void sequentialSubscriberReceivesBatches() {
-        SubscriberQueue queue = queue(1);
+        SubscriberQueue queue = createQueue(1);
         addMessagesFrom(queue, "a", "b", "a");
         queue.addBarrier(() -> {});
         addMessagesFrom(queue, "b");

@@ -20,7 +20,7 @@ final class WalkProcess implements MessageObserver {
     private static final List<String> TOPICS = List.of("orders", "prices");
 
     final ProcessId self;
-    final SimulatedLinks.Endpoint end;
+    final SimulatedLinks.Endpoint endpoint;
     final CrossInstanceSynchronizer synchronizer;
     private final CausalWalk walk;
     private final HappensBefore history;
@@ -53,15 +53,15 @@ final class WalkProcess implements MessageObserver {
     /** The messages that were published before this process joined. */
     private final Deque<Integer> deferred = new ArrayDeque<>();
 
-    WalkProcess(ProcessId self, SimulatedLinks.Endpoint end, CausalWalk walk) {
+    WalkProcess(ProcessId self, SimulatedLinks.Endpoint endpoint, CausalWalk walk) {
         this.self = self;
-        this.end = end;
+        this.endpoint = endpoint;
         this.walk = walk;
         this.history = walk.history;
         this.random = walk.random.split();
         SplittableRandom delayRandom = walk.random.split();
         SynchronizerBuilder builder = new SynchronizerBuilder(self, new WalkCodec(walk))
-                .channel(end)
+                .channel(endpoint)
                 .timeSource(walk.time)
                 .scheduler(schedulerWhileAlive())
                 .settings(walk.settings)
@@ -74,17 +74,18 @@ final class WalkProcess implements MessageObserver {
     }
 
     void start() {
-        CrossInstanceSynchronizer.Subscription first =
+        CrossInstanceSynchronizer.Subscription orderSubscription =
                 synchronizer.subscribe(orderSubscriber.subscriber(TOPICS.get(0)));
-        CrossInstanceSynchronizer.Subscription second = synchronizer.subscribe(
+        CrossInstanceSynchronizer.Subscription priceSubscription = synchronizer.subscribe(
                 priceSubscriber.subscriber(TOPICS.get(1)).withTransfer(BitSet.class, priceSubscriber));
         if (walk.hasInboxes()) {
-            CrossInstanceSynchronizer.Subscription third = synchronizer.subscribe(Instances.subscriberWithInbox());
+            CrossInstanceSynchronizer.Subscription inboxSubscription =
+                    synchronizer.subscribe(Instances.subscriberWithInbox());
         }
         synchronizer.start();
     }
 
-    void end() {
+    void markGone() {
         isGone = true;
     }
 
@@ -93,9 +94,9 @@ final class WalkProcess implements MessageObserver {
      * freeze.
      */
     void freeze(Duration duration) {
-        joinedAt = isPresent() ? joinedAt : walk.time.now().nanos() + duration.toNanos();
+        joinedAt = isKnownAsJoined() ? joinedAt : walk.time.now().nanos() + duration.toNanos();
         statusWhenFrozen = status();
-        end.freeze(duration);
+        endpoint.freeze(duration);
     }
 
     boolean isGone() {
@@ -107,7 +108,7 @@ final class WalkProcess implements MessageObserver {
         return new Scheduler() {
             @Override
             public Scheduled at(long nanos, Runnable task) {
-                return end.at(nanos, () -> {
+                return endpoint.at(nanos, () -> {
                     if (!isGone) {
                         task.run();
                     }
@@ -162,7 +163,7 @@ final class WalkProcess implements MessageObserver {
     }
 
     /** Returns whether this process has joined, and the other processes know that. */
-    boolean isPresent() {
+    boolean isKnownAsJoined() {
         return isJoined() && walk.time.now().nanos() - joinedAt > JOIN_PROPAGATION_NANOS;
     }
 
@@ -171,7 +172,7 @@ final class WalkProcess implements MessageObserver {
      * process run a step.
      */
     private MessagesStatus status() {
-        return end.isFrozen() ? statusWhenFrozen : synchronizer.status();
+        return endpoint.isFrozen() ? statusWhenFrozen : synchronizer.status();
     }
 
     boolean isJoined() {
@@ -230,7 +231,7 @@ final class WalkProcess implements MessageObserver {
         walk.count("joins");
         joinCount++;
         joinedAt = walk.time.now().nanos();
-        firstMessageAfterJoin = Math.min(firstMessageAfterJoin, history.messages());
+        firstMessageAfterJoin = Math.min(firstMessageAfterJoin, history.messageCount());
     }
 
     @Override
@@ -238,7 +239,7 @@ final class WalkProcess implements MessageObserver {
         walk.log(self + " skips " + range);
         walk.count(range.handledByOthers() ? "skipped" : "lost with their sender");
         for (long number = range.first(); number <= range.last(); number++) {
-            Integer message = history.number(new MessageId(range.sender(), number));
+            Integer message = history.numberOf(new MessageId(range.sender(), number));
             if (message == null) {
                 walk.reportProblem(self + " skips a message that does not exist: " + range.sender() + "#" + number);
                 return;
@@ -246,7 +247,7 @@ final class WalkProcess implements MessageObserver {
             (range.handledByOthers() ? skipped : lost).set(message);
             boolean isHandledElsewhere = subscriberFor(message) == orderSubscriber
                     && walk.running().stream().anyMatch(process -> process.hasHandled(message));
-            if (isHandledElsewhere && isPresent() && !walk.mayHaveMissedMessages()) {
+            if (isHandledElsewhere && isKnownAsJoined() && !walk.mayHaveMissedMessages()) {
                 walk.reportProblem(self + " was always present, but does not receive message " + message + " of "
                         + range.sender());
             }
@@ -257,7 +258,7 @@ final class WalkProcess implements MessageObserver {
     public void left(MemberLeft left) {
         walk.log(self + " continues without " + left);
         walk.count("left " + left.reason());
-        walk.left(this, left);
+        walk.onMemberLeft(this, left);
     }
 
     @Override

@@ -93,12 +93,12 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        callAndAwait(reply, response -> getOrStartStore(request.ticket()).acquire(request, response));
+        callAndAwait(reply, responseHandler -> getOrStartStore(request.ticket()).acquire(request, responseHandler));
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        callAndAwait(reply, response -> getOrStartStore(request.ticket()).renew(request, response));
+        callAndAwait(reply, responseHandler -> getOrStartStore(request.ticket()).renew(request, responseHandler));
     }
 
     @Override
@@ -165,7 +165,8 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
         channel.start();
         store.start();
         if (!VOTERS.contains(process.nodeId())) {
-            network.await("links", () -> channel.members().stream().allMatch(m -> m.state() == MemberState.UP));
+            network.await(
+                    "links", () -> channel.members().stream().allMatch(member -> member.state() == MemberState.UP));
             network.await("the worker is ready", () -> store.state() == PeerState.READY);
         }
         return store;

@@ -397,7 +397,7 @@ class HandshakeTests {
         public void onUp() {}
 
         @Override
-        public void messages(List<Message> messages) {
+        public void onMessages(List<Message> messages) {
             delivered.addAll(messages);
         }
 

@@ -21,7 +21,7 @@ class LanesTests {
     private final SimulatedChannels network = new SimulatedChannels();
 
     @Test
-    void controlWaitsForAtMostOneWindowOfData() {
+    void controlMessageWaitsForAtMostOneDataWindow() {
         PeerChannel a = createChannel("a");
         PeerChannel b = createChannel("b");
         List<Long> arrivals = new ArrayList<>();

@@ -176,7 +176,7 @@ class LinkFuzzTests {
         public void onUp() {}
 
         @Override
-        public void messages(List<Message> messages) {
+        public void onMessages(List<Message> messages) {
             delivered += messages.size();
         }
 

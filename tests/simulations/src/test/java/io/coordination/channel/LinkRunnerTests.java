@@ -65,13 +65,13 @@ class LinkRunnerTests {
         public void onUp() {}
 
         @Override
-        public void messages(List<Frame.Message> messages) {}
+        public void onMessages(List<Frame.Message> messages) {}
 
         @Override
         public void onEnded(@Nullable Cause cause, String reason, boolean wasSent) {}
     }
 
-    private LinkRunner link(String self, String dialedNodeId) {
+    private LinkRunner createRunner(String self, String dialedNodeId) {
         LinkIdentity identity = new LinkIdentity(
                 new ProcessId(self, 1),
                 "tests",
@@ -90,8 +90,8 @@ class LinkRunnerTests {
     void pingDoesNotOvertakeEndOfHandshake() {
         TestPipe pipe = new TestPipe();
         TestPipe returnPipe = new TestPipe();
-        LinkRunner dialer = link("a", "b");
-        LinkRunner acceptor = link("b", "");
+        LinkRunner dialer = createRunner("a", "b");
+        LinkRunner acceptor = createRunner("b", "");
         dialer.opened(pipe);
         acceptor.opened(returnPipe);
         returnPipe.shouldDelayNextWrite = true;
@@ -109,8 +109,8 @@ class LinkRunnerTests {
     void synchronousWritesDoNotNest() {
         TestPipe pipe = new TestPipe();
         TestPipe returnPipe = new TestPipe();
-        LinkRunner dialer = link("a", "b");
-        LinkRunner acceptor = link("b", "");
+        LinkRunner dialer = createRunner("a", "b");
+        LinkRunner acceptor = createRunner("b", "");
         dialer.opened(pipe);
         acceptor.opened(returnPipe);
         while (!pipe.frames.isEmpty() || !returnPipe.frames.isEmpty()) {

@@ -45,9 +45,9 @@ class MembershipTests {
     }
 
     @Test
-    void eachEndKnowsTheRemoteReceivers() {
+    void bothEndsKnowRemoteReceivers() {
         Destination extra = new Destination("extra");
-        PeerChannel a = channel("a", 1, "a");
+        PeerChannel a = createChannel("a", 1, "a");
         a.receive(extra, (from, body) -> {});
         a.start();
         try (a) {
@@ -101,7 +101,8 @@ class MembershipTests {
         long diedAt = network.time.now().nanos();
         PeerChannel successor = startChannel("b", 2);
         network.await(
-                "the successor", () -> new ProcessId("b", 2).equals(member(a).process()));
+                "the successor",
+                () -> new ProcessId("b", 2).equals(firstMember(a).process()));
 
         assertThat(elapsedSince(diedAt)).isLessThan(Duration.ofSeconds(1));
         awaitUp(successor);
@@ -115,7 +116,7 @@ class MembershipTests {
         // The worker's machine is gone, so the voter's end of the link stays open.
         network.network.unplug("worker");
         long diedAt = network.time.now().nanos();
-        PeerChannel successor = channel("worker", 2, "elsewhere");
+        PeerChannel successor = createChannel("worker", 2, "elsewhere");
         successor.start();
 
         network.await(
@@ -132,24 +133,24 @@ class MembershipTests {
     void dialBackoffGrowsAndIsBounded() {
         PeerChannel a = startChannel("a", 1);
         network.time.advance(Duration.ofMinutes(1));
-        long afterOneMinute = a.counts().dialFailures();
+        long failuresInFirstMinute = a.counts().dialFailures();
         network.time.advance(Duration.ofMinutes(1));
-        long inSecondMinute = a.counts().dialFailures() - afterOneMinute;
+        long failuresInSecondMinute = a.counts().dialFailures() - failuresInFirstMinute;
 
         // Two instances to dial, at intervals of 1.5 to 3 s
-        assertThat(inSecondMinute).isBetween(2 * 60_000L / 3_000, 2 * 60_000L / 1_500);
-        assertThat(afterOneMinute).isGreaterThan(inSecondMinute);
+        assertThat(failuresInSecondMinute).isBetween(2 * 60_000L / 3_000, 2 * 60_000L / 1_500);
+        assertThat(failuresInFirstMinute).isGreaterThan(failuresInSecondMinute);
     }
 
     @Test
     void instanceMissingFromItsOwnListStillDials() {
-        Map<String, URI> onlyB = Map.of("b", URI.create("memory://b"), "x", URI.create("memory://x"));
+        Map<String, URI> membersWithoutSelf = Map.of("b", URI.create("memory://b"), "x", URI.create("memory://x"));
         PeerChannel b = startChannel("b", 1);
-        PeerChannel a = builder("a", 1, "a").members(onlyB).build();
+        PeerChannel a = builder("a", 1, "a").members(membersWithoutSelf).build();
         a.start();
         network.await(
                 "linked",
-                () -> firstMemberState(a) == MemberState.UP && member(b).process() != null);
+                () -> firstMemberState(a) == MemberState.UP && firstMember(b).process() != null);
         network.time.advance(Duration.ofSeconds(30));
 
         assertThat(firstMemberState(a)).isEqualTo(MemberState.UP);
@@ -164,7 +165,7 @@ class MembershipTests {
         for (int incarnation = 1; incarnation <= 5; incarnation++) {
             PeerChannel b = startChannel("b", incarnation);
             network.time.advance(LinkLimits.DIAL_BACK_DELAY.multipliedBy(2));
-            assertThat(member(a).linked()).isEqualTo(new ProcessId("b", incarnation));
+            assertThat(firstMember(a).linked()).isEqualTo(new ProcessId("b", incarnation));
             b.close();
             network.time.advance(Duration.ofMinutes(1));
         }
@@ -258,20 +259,20 @@ class MembershipTests {
     }
 
     private static MemberState firstMemberState(PeerChannel channel) {
-        return member(channel).state();
+        return firstMember(channel).state();
     }
 
-    private static Member member(PeerChannel channel) {
+    private static Member firstMember(PeerChannel channel) {
         return channel.members().get(0);
     }
 
     private PeerChannel startChannel(String node, long incarnation) {
-        PeerChannel channel = channel(node, incarnation, node);
+        PeerChannel channel = createChannel(node, incarnation, node);
         channel.start();
         return channel;
     }
 
-    private PeerChannel channel(String node, long incarnation, String host) {
+    private PeerChannel createChannel(String node, long incarnation, String host) {
         return builder(node, incarnation, host).build();
     }
 

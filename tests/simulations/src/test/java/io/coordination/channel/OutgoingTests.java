@@ -16,8 +16,8 @@ class OutgoingTests {
 
     private static final Moment START = new Moment(0, 0);
 
-    private final Link dialer = link("a", "b");
-    private final Link acceptor = link("b", "");
+    private final Link dialer = openLink("a", "b");
+    private final Link acceptor = openLink("b", "");
 
     @BeforeEach
     void completeHandshake() {
@@ -32,7 +32,7 @@ class OutgoingTests {
      * their publishers would wait for it.
      */
     @Test
-    void queuedDataIsSentBeforeCloseUpToWindow() {
+    void closeSendsQueuedDataUpToWindowSize() {
         Destination messages = new Destination("messages");
         for (int i = 0; i < 10; i++) {
             dialer.offer(Lane.DATA, messages, Body.of(new byte[60_000]));
@@ -63,7 +63,7 @@ class OutgoingTests {
         assertThat(acceptor.nextFrames()).isEmpty();
     }
 
-    private static Link link(String self, String dialedNodeId) {
+    private static Link openLink(String self, String dialedNodeId) {
         LinkIdentity identity = new LinkIdentity(
                 new ProcessId(self, 1),
                 "tests",

@@ -28,8 +28,8 @@ public final class SimulatedLinks {
     private final double duplicationRate;
     private final double backpressureRate;
     private final boolean reorders;
-    private final Map<String, Endpoint> ends = new TreeMap<>();
-    private final Map<String, Long> cut = new HashMap<>();
+    private final Map<String, Endpoint> endpoints = new TreeMap<>();
+    private final Map<String, Long> cutTimes = new HashMap<>();
     private final Map<String, Long> lastArrival = new HashMap<>();
     private boolean healed;
     public long messageCount;
@@ -74,78 +74,79 @@ public final class SimulatedLinks {
      * @param isWorker whether the process links only to voters
      */
     public Endpoint join(ProcessId process, boolean isWorker) {
-        Endpoint end = new Endpoint(process, isWorker);
-        ends.put(process.nodeId(), end);
-        return end;
+        Endpoint endpoint = new Endpoint(process, isWorker);
+        endpoints.put(process.nodeId(), endpoint);
+        return endpoint;
     }
 
     /** Brings up the links of a process that has subscribed. */
-    public void connect(Endpoint end) {
-        for (Endpoint other : List.copyOf(ends.values())) {
-            if (other != end && areLinked(end, other)) {
-                end.notifyChange(other, MemberState.UP);
-                other.notifyChange(end, MemberState.UP);
+    public void connect(Endpoint endpoint) {
+        for (Endpoint other : List.copyOf(endpoints.values())) {
+            if (other != endpoint && areLinked(endpoint, other)) {
+                endpoint.notifyChange(other, MemberState.UP);
+                other.notifyChange(endpoint, MemberState.UP);
             }
         }
     }
 
-    public void leave(Endpoint end) {
-        ends.remove(end.process.nodeId(), end);
-        List<Endpoint> previouslyLinked =
-                ends.values().stream().filter(other -> areLinked(end, other)).toList();
-        end.goneAt = time.now().nanos();
-        end.cutWhenGone = Map.copyOf(cut);
-        previouslyLinked.forEach(other -> other.notifyChange(end, MemberState.SUSPECTED));
+    public void leave(Endpoint endpoint) {
+        endpoints.remove(endpoint.process.nodeId(), endpoint);
+        List<Endpoint> previouslyLinked = endpoints.values().stream()
+                .filter(other -> areLinked(endpoint, other))
+                .toList();
+        endpoint.goneAt = time.now().nanos();
+        endpoint.cutTimesWhenGone = Map.copyOf(cutTimes);
+        previouslyLinked.forEach(other -> other.notifyChange(endpoint, MemberState.SUSPECTED));
     }
 
     /** Removes a process, and notifies the linked processes that it has stopped normally. */
-    public void shutDown(Endpoint end) {
-        List<Endpoint> previouslyLinked = ends.values().stream()
-                .filter(other -> other != end && areLinked(end, other))
+    public void shutDown(Endpoint endpoint) {
+        List<Endpoint> previouslyLinked = endpoints.values().stream()
+                .filter(other -> other != endpoint && areLinked(endpoint, other))
                 .toList();
-        leave(end);
-        previouslyLinked.forEach(
-                other -> other.notifyChange(end, MemberState.GONE, LinkRefusedException.shutdownReason(end.process)));
+        leave(endpoint);
+        previouslyLinked.forEach(other ->
+                other.notifyChange(endpoint, MemberState.GONE, LinkRefusedException.shutdownReason(endpoint.process)));
     }
 
-    public void cut(String first, String other) {
-        if (!first.equals(other)
-                && cut.putIfAbsent(linkKey(first, other), time.now().nanos()) == null) {
+    public void cut(String first, String second) {
+        if (!first.equals(second)
+                && cutTimes.putIfAbsent(linkKey(first, second), time.now().nanos()) == null) {
             hasBeenCut = true;
-            notifyBoth(first, other, MemberState.SUSPECTED);
+            notifyBoth(first, second, MemberState.SUSPECTED);
         }
     }
 
-    public void restore(String first, String other) {
-        if (cut.remove(linkKey(first, other)) != null) {
-            notifyBoth(first, other, MemberState.UP);
+    public void restore(String first, String second) {
+        if (cutTimes.remove(linkKey(first, second)) != null) {
+            notifyBoth(first, second, MemberState.UP);
         }
     }
 
     public void heal() {
         healed = true;
-        for (String link : List.copyOf(cut.keySet())) {
+        for (String link : List.copyOf(cutTimes.keySet())) {
             String[] nodes = link.split("\\|");
             restore(nodes[0], nodes[1]);
         }
     }
 
-    private void notifyBoth(String first, String other, MemberState state) {
-        Endpoint firstEnd = ends.get(first);
-        Endpoint secondEnd = ends.get(other);
-        if (firstEnd != null && secondEnd != null && !(firstEnd.isWorker && secondEnd.isWorker)) {
-            firstEnd.notifyChange(secondEnd, state);
-            secondEnd.notifyChange(firstEnd, state);
+    private void notifyBoth(String first, String second, MemberState state) {
+        Endpoint firstEndpoint = endpoints.get(first);
+        Endpoint secondEndpoint = endpoints.get(second);
+        if (firstEndpoint != null && secondEndpoint != null && !(firstEndpoint.isWorker && secondEndpoint.isWorker)) {
+            firstEndpoint.notifyChange(secondEndpoint, state);
+            secondEndpoint.notifyChange(firstEndpoint, state);
         }
     }
 
-    public boolean areLinked(Endpoint first, Endpoint other) {
-        return !first.isGone() && !other.isGone() && isOpen(first, other);
+    public boolean areLinked(Endpoint first, Endpoint second) {
+        return !first.isGone() && !second.isGone() && isOpen(first, second);
     }
 
-    private boolean isOpen(Endpoint first, Endpoint other) {
-        return !(first.isWorker && other.isWorker)
-                && !cut.containsKey(linkKey(first.process.nodeId(), other.process.nodeId()));
+    private boolean isOpen(Endpoint first, Endpoint second) {
+        return !(first.isWorker && second.isWorker)
+                && !cutTimes.containsKey(linkKey(first.process.nodeId(), second.process.nodeId()));
     }
 
     /** Returns whether every message that was sent over an existing link arrives exactly once. */
@@ -154,17 +155,17 @@ public final class SimulatedLinks {
     }
 
     /** Returns how long two previously linked processes have been unlinked, or 0 if they are linked. */
-    public long unlinkedNanos(Endpoint first, Endpoint other) {
-        String link = linkKey(first.process.nodeId(), other.process.nodeId());
-        long since = Math.min(first.goneAt, other.goneAt);
-        for (Map<String, Long> cuts : List.of(cut, first.cutWhenGone, other.cutWhenGone)) {
+    public long unlinkedNanos(Endpoint first, Endpoint second) {
+        String link = linkKey(first.process.nodeId(), second.process.nodeId());
+        long since = Math.min(first.goneAt, second.goneAt);
+        for (Map<String, Long> cuts : List.of(cutTimes, first.cutTimesWhenGone, second.cutTimesWhenGone)) {
             since = Math.min(since, cuts.getOrDefault(link, Long.MAX_VALUE));
         }
         return Math.max(0, time.now().nanos() - since);
     }
 
-    private static String linkKey(String first, String other) {
-        return first.compareTo(other) < 0 ? first + "|" + other : other + "|" + first;
+    private static String linkKey(String first, String second) {
+        return first.compareTo(second) < 0 ? first + "|" + second : second + "|" + first;
     }
 
     /** Decides which messages are lost. */
@@ -183,7 +184,7 @@ public final class SimulatedLinks {
         private final Queue<Runnable> deferred = new ArrayDeque<>();
         private boolean isFrozen;
         private long goneAt = Long.MAX_VALUE;
-        private Map<String, Long> cutWhenGone = Map.of();
+        private Map<String, Long> cutTimesWhenGone = Map.of();
 
         Endpoint(ProcessId process, boolean isWorker) {
             this.process = process;
@@ -204,12 +205,12 @@ public final class SimulatedLinks {
         }
 
         private void notifyChange(Endpoint other, MemberState state, String problem) {
-            Member now = new Member(other.process.nodeId(), other.process, state, null, null, null, null, problem);
-            Member before = members.put(other.process.nodeId(), now);
+            Member current = new Member(other.process.nodeId(), other.process, state, null, null, null, null, problem);
+            Member before = members.put(other.process.nodeId(), current);
             Member previous = before != null
                     ? before
                     : new Member(other.process.nodeId(), null, MemberState.GONE, null, null, null, null, "new");
-            runWhenUnfrozen(() -> watchers.forEach(watcher -> watcher.accept(new MemberChange(previous, now))));
+            runWhenUnfrozen(() -> watchers.forEach(watcher -> watcher.accept(new MemberChange(previous, current))));
         }
 
         /** Freezes the process for the given time. Its links stay up, and it catches up with all events afterwards. */
@@ -243,7 +244,7 @@ public final class SimulatedLinks {
 
         @Override
         public boolean send(String node, Lane lane, Destination destination, Body body) {
-            Endpoint to = ends.get(node);
+            Endpoint to = endpoints.get(node);
             if (to == null || !areLinked(this, to)) {
                 return false;
             }

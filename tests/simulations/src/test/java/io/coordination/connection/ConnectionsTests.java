@@ -99,7 +99,7 @@ class ConnectionsTests {
     }
 
     @Test
-    void closeIsAnnouncedAndMalformedReportIsDeadLetter() {
+    void closeIsAnnouncedAndMalformedReportBecomesDeadLetter() {
         Member first = start("one");
         Member second = start("two");
         Object unused = first.instance.synchronizer.publish(

@@ -58,12 +58,12 @@ final class DeadlockWalk {
     }
 
     DeadlockWalk run() {
-        instances.forEach(instance -> links.connect(instance.end));
+        instances.forEach(instance -> links.connect(instance.endpoint));
         callers.forEach(Caller::scheduleNextStep);
         for (int second = 0; second < 60; second++) {
-            SimulatedLinks.Endpoint end = instances.get(random.nextInt(instances.size())).end;
-            if (random.nextInt(8) == 0 && !end.isFrozen()) {
-                end.freeze(Duration.ofMillis(random.nextInt(5_000)));
+            SimulatedLinks.Endpoint endpoint = instances.get(random.nextInt(instances.size())).endpoint;
+            if (random.nextInt(8) == 0 && !endpoint.isFrozen()) {
+                endpoint.freeze(Duration.ofMillis(random.nextInt(5_000)));
             }
             time.advance(Duration.ofSeconds(1));
         }
@@ -107,14 +107,14 @@ final class DeadlockWalk {
     }
 
     private final class Instance implements LongWaits {
-        final SimulatedLinks.Endpoint end;
+        final SimulatedLinks.Endpoint endpoint;
         final long clockErrorMicros = random.nextLong(-2_000_000, 2_000_000);
         Runnable listener;
 
         Instance(String node) {
-            end = links.join(new ProcessId(node, 1), false);
+            endpoint = links.join(new ProcessId(node, 1), false);
             IntStream.range(0, random.nextInt(1, 4)).forEach(number -> callers.add(new Caller(this)));
-            DeadlockDetector.start(end.process, this, end, time, time);
+            DeadlockDetector.start(endpoint.process, this, endpoint, time, time);
         }
 
         @Override
@@ -205,7 +205,8 @@ final class DeadlockWalk {
 
         private void block(List<Resource> wanted, boolean isHolder) {
             long deadline = time.micros() + instance.clockErrorMicros + random.nextLong(30_000_000);
-            Wait newWait = new Wait(new Holder(instance.end.process, "worker"), nextWaitNumber++, deadline, wanted);
+            Wait newWait =
+                    new Wait(new Holder(instance.endpoint.process, "worker"), nextWaitNumber++, deadline, wanted);
             wait = newWait;
             Set<Caller> deadlock = findDeadlock(this);
             if (!deadlock.isEmpty() && deadlock.stream().allMatch(member -> member.instance == instance)) {

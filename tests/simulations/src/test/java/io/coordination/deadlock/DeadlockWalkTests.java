@@ -45,7 +45,7 @@ class DeadlockWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(1_000, seed -> new DeadlockWalk(seed).run());
     }
 

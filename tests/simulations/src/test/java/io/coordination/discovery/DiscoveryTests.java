@@ -181,7 +181,7 @@ class DiscoveryTests {
         simulation.isPolled = random.nextBoolean();
         simulation.packetFilter = text -> random.nextInt(50) == 0 ? null : text;
         for (int step = 0; step < 100; step++) {
-            step(simulation, "instance-" + random.nextInt(5));
+            performRandomAction(simulation, "instance-" + random.nextInt(5));
             simulation.advance(random.nextInt(random.nextInt(5) == 0 ? 5_000 : 100));
         }
         simulation.isStoreUnavailable = false;
@@ -199,7 +199,7 @@ class DiscoveryTests {
         }
     }
 
-    private static void step(SimulatedCluster simulation, String node) {
+    private static void performRandomAction(SimulatedCluster simulation, String node) {
         SimulatedInstance instance = simulation.running.stream()
                 .filter(candidate -> candidate.self.nodeId().equals(node))
                 .findAny()

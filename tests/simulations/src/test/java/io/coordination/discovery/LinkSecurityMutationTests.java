@@ -59,12 +59,12 @@ class LinkSecurityMutationTests {
                 mutation(
                         "an instance of release 0.2",
                         Mutant.of(loadClass("channel.Handshake"), "&& !hasCertificate", "&& false"),
-                        tests -> tests.release02InstanceLinksOnlyIfAllowed(false, true, null, "")));
+                        tests -> tests.legacyInstanceLinksOnlyIfAllowed(false, true, null, "")));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(String expectedViolation, Mutant mutant, Rule rule) {
+    void mutationIsDetected(String expectedViolation, Mutant mutant, Rule rule) {
         Throwable failure = mutant.run(() -> catchThrowable(() -> rule.check(new LinkSecurityTests())));
 
         assertThat(failure).isInstanceOf(AssertionError.class).hasMessageContaining("[" + expectedViolation + "]");

@@ -85,10 +85,10 @@ class LinkSecurityTests {
         cluster.packetFilter = text -> random.nextInt(8) > 0
                 ? text
                 : modifyPayload(text, bytes -> {
-                    int at = random.nextInt(bytes.length() + 1);
-                    return bytes.substring(0, at)
+                    int index = random.nextInt(bytes.length() + 1);
+                    return bytes.substring(0, index)
                             + (char) random.nextInt(256)
-                            + bytes.substring(Math.min(bytes.length(), at + random.nextInt(3)));
+                            + bytes.substring(Math.min(bytes.length(), index + random.nextInt(3)));
                 });
         List<String> published = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
@@ -107,9 +107,10 @@ class LinkSecurityTests {
 
     /** Modifies the bytes of a packet, which are passed as an ISO 8859-1 string. */
     private static String modifyPayload(String packet, UnaryOperator<String> change) {
-        int payload = packet.lastIndexOf(' ') + 1;
-        String bytes = new String(Base64.getDecoder().decode(packet.substring(payload)), StandardCharsets.ISO_8859_1);
-        return packet.substring(0, payload)
+        int payloadStart = packet.lastIndexOf(' ') + 1;
+        String bytes =
+                new String(Base64.getDecoder().decode(packet.substring(payloadStart)), StandardCharsets.ISO_8859_1);
+        return packet.substring(0, payloadStart)
                 + Base64.getEncoder().encodeToString(change.apply(bytes).getBytes(StandardCharsets.ISO_8859_1));
     }
 
@@ -190,11 +191,12 @@ class LinkSecurityTests {
         cluster.advance(1_000);
         b.kill();
         cluster.network.breakPipes(a.host);
-        String keyOfA = detailsOf(a).fingerprint();
+        String fingerprintOfA = detailsOf(a).fingerprint();
         Secret publiclyKnownSecret = Secret.of(
-                Stream.of(keyOfA, detailsOf(b).fingerprint()).sorted().collect(Collectors.joining(" ")) + " ");
-        Encryption encryption =
-                triesTls ? new Encryption.Tls(new ProcessKey().forPeer(keyOfA, null)) : new Encryption.SharedSecret();
+                Stream.of(fingerprintOfA, detailsOf(b).fingerprint()).sorted().collect(Collectors.joining(" ")) + " ");
+        Encryption encryption = triesTls
+                ? new Encryption.Tls(new ProcessKey().forPeer(fingerprintOfA, null))
+                : new Encryption.SharedSecret();
 
         long opened = a.discovery.channel().counts().opened();
         PeerChannel impostor = startChannel(b.self);
@@ -256,7 +258,7 @@ class LinkSecurityTests {
         "false, true, , presents its certificate only",
         "false, true, true, "
     })
-    void release02InstanceLinksOnlyIfAllowed(
+    void legacyInstanceLinksOnlyIfAllowed(
             boolean hasSecret, boolean hasCertificates, Boolean legacyCipher, String expectedProblem)
             throws GeneralSecurityException {
         SSLContext sslContext = SSLContext.getDefault();
@@ -265,10 +267,10 @@ class LinkSecurityTests {
         SimulatedInstance a = cluster.start("a");
         cluster.advance(100);
         a.discovery.channel().receive(DESTINATION, (from, body) -> a.received.add("of 0.2"));
-        ProcessId old = new ProcessId("old", 1);
+        ProcessId legacyProcess = new ProcessId("old", 1);
         LegacyKeys keys = LegacyKeys.generate().orElseThrow();
-        register(old, "1 " + keys.publicKey() + " " + "0".repeat(32) + " " + InMemoryNetwork.address("old"));
-        PeerChannel channel = startChannel(old);
+        register(legacyProcess, "1 " + keys.publicKey() + " " + "0".repeat(32) + " " + InMemoryNetwork.address("old"));
+        PeerChannel channel = startChannel(legacyProcess);
         String key = detailsOf(a).legacyKey();
         if (!key.equals(RegistrationDetails.NO_KEY)) {
             channel.discovered(List.of(new Contact(a.self, List.of(), keys.deriveSharedSecret(key))));

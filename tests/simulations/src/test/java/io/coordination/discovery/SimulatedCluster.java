@@ -73,8 +73,8 @@ final class SimulatedCluster {
         return start(node, Duration.ZERO);
     }
 
-    SimulatedInstance start(String node, Duration clockAhead) {
-        SimulatedInstance instance = new SimulatedInstance(node, clockAhead);
+    SimulatedInstance start(String node, Duration clockOffset) {
+        SimulatedInstance instance = new SimulatedInstance(node, clockOffset);
         mailboxes.put(instance.address(), instance);
         running.add(instance);
         instance.begin();
@@ -110,17 +110,17 @@ final class SimulatedCluster {
         final String host;
         final Discovery discovery;
         final List<String> received = new ArrayList<>();
-        private final CrossInstanceSynchronizer messages;
+        private final CrossInstanceSynchronizer synchronizer;
         private final Queue<String> packets = new ArrayDeque<>();
         private final List<Runnable> deferredTasks = new ArrayList<>();
         private Consumer<String> receiver;
         private boolean isFrozen;
         private int publishCount;
 
-        SimulatedInstance(String node, Duration clockAhead) {
+        SimulatedInstance(String node, Duration clockOffset) {
             self = new ProcessId(node, mailboxes.size() + 1);
             host = "host-" + self.incarnation();
-            TimeSource clock = () -> new Moment(time.nanos(), time.now().micros() + clockAhead.toNanos() / 1_000);
+            TimeSource clock = () -> new Moment(time.nanos(), time.now().micros() + clockOffset.toNanos() / 1_000);
             Scheduler scheduler = new Scheduler() {
                 @Override
                 public Scheduled at(long nanos, Runnable task) {
@@ -146,24 +146,24 @@ final class SimulatedCluster {
                     clock,
                     scheduler,
                     task -> scheduler.at(time.nanos() + 1_000 + random.nextLong(maxLatencyMillis * 1_000_000L), task));
-            messages = new SynchronizerBuilder(self, new TextCodec())
+            synchronizer = new SynchronizerBuilder(self, new TextCodec())
                     .channel(discovery.channel())
                     .timeSource(clock)
                     .scheduler(scheduler)
                     .workers(task -> scheduler.at(time.nanos(), task))
                     .farewell(Duration.ZERO)
                     .build();
-            messages.subscribe(Subscriber.of("talk", String.class, message -> received.add(message.payload())));
+            synchronizer.subscribe(Subscriber.of("talk", String.class, message -> received.add(message.payload())));
         }
 
         private void begin() {
             discovery.channel().start();
-            discovery.register().thenRun(messages::start);
+            discovery.register().thenRun(synchronizer::start);
         }
 
         String publish() {
             String text = "confidential " + self + " " + ++publishCount;
-            messages.tryPublish("talk", text);
+            synchronizer.tryPublish("talk", text);
             return text;
         }
 
@@ -173,7 +173,7 @@ final class SimulatedCluster {
 
         void stop() {
             running.remove(this);
-            messages.close();
+            synchronizer.close();
             discovery.unregister().thenRun(discovery::leave);
         }
 
@@ -314,8 +314,8 @@ final class SimulatedCluster {
 
     private static final class TextCodec implements PayloadCodec {
         @Override
-        public byte[] write(Object packetReceiver) {
-            return packetReceiver.toString().getBytes(StandardCharsets.UTF_8);
+        public byte[] write(Object payload) {
+            return payload.toString().getBytes(StandardCharsets.UTF_8);
         }
 
         @Override

@@ -76,15 +76,15 @@ final class DurableWalk {
         // The first listeners receive the messages that were published before they registered
         publish();
         start(List.of(ONCE_LISTENER, PER_INSTANCE_LISTENER));
-        IntStream.range(0, 40).forEach(i -> at(random.nextLong(FAULTS_END), this::publish));
-        IntStream.range(0, 14).forEach(i -> at(random.nextLong(FAULTS_END), this::injectFault));
+        IntStream.range(0, 40).forEach(i -> scheduleAt(random.nextLong(FAULTS_END), this::publish));
+        IntStream.range(0, 14).forEach(i -> scheduleAt(random.nextLong(FAULTS_END), this::injectFault));
         runUntil(FAULTS_END, () -> false);
         start(List.of(ONCE_LISTENER, PER_INSTANCE_LISTENER));
         runUntil(
                 now + 120 * NANOS_PER_SECOND,
                 () -> unhandledOncePositions.entrySet().stream()
-                        .allMatch(
-                                key -> key.getValue().isEmpty() || key.getKey().equals(POISONED_KEY)),
+                        .allMatch(keyPositions -> keyPositions.getValue().isEmpty()
+                                || keyPositions.getKey().equals(POISONED_KEY)),
                 "a failing key has blocked other keys");
         isPoisoned = false;
         runUntil(
@@ -94,13 +94,13 @@ final class DurableWalk {
         return this;
     }
 
-    private void runUntil(long finishCall, BooleanSupplier isDone, String violation) {
-        runUntil(finishCall, isDone);
+    private void runUntil(long deadline, BooleanSupplier isDone, String violation) {
+        runUntil(deadline, isDone);
         check(isDone.getAsBoolean(), violation);
     }
 
-    private void runUntil(long finishCall, BooleanSupplier isDone) {
-        while (!events.isEmpty() && events.element().at() <= finishCall && !isDone.getAsBoolean()) {
+    private void runUntil(long deadline, BooleanSupplier isDone) {
+        while (!events.isEmpty() && events.element().at() <= deadline && !isDone.getAsBoolean()) {
             Event event = events.remove();
             now = event.at();
             tables.now = now / 1_000;
@@ -108,7 +108,7 @@ final class DurableWalk {
         }
     }
 
-    private void at(long time, Runnable action) {
+    private void scheduleAt(long time, Runnable action) {
         check(++order < 200_000, "the instances poll endlessly");
         events.add(new Event(Math.max(time, now), order, action));
     }
@@ -128,7 +128,7 @@ final class DurableWalk {
         }
         instances.stream()
                 .filter(instance -> !shouldInjectFault(5))
-                .forEach(instance -> instance.after(NANOS_PER_MILLI, () -> instance.dispatcher.wake(now)));
+                .forEach(instance -> instance.scheduleAfter(NANOS_PER_MILLI, () -> instance.dispatcher.wake(now)));
     }
 
     private void injectFault() {
@@ -146,7 +146,7 @@ final class DurableWalk {
             kills++;
             instances.remove(instance);
         } else if (kind == 4) {
-            instance.after(0, () -> instance.dispatcher.stop(now));
+            instance.scheduleAfter(0, () -> instance.dispatcher.stop(now));
         } else {
             instance.resumesAt =
                     Math.max(instance.resumesAt, Math.min(FAULTS_END, now + random.nextLong(20 * NANOS_PER_SECOND)));
@@ -157,7 +157,7 @@ final class DurableWalk {
         Instance instance = new Instance("pod-" + ++instanceCount, listeners);
         instances.add(instance);
         instance.position = instance.register();
-        instance.after(0, instance::heartbeat);
+        instance.scheduleAfter(0, instance::heartbeat);
     }
 
     private void check(boolean condition, String violation) {
@@ -187,10 +187,10 @@ final class DurableWalk {
         }
 
         /** Runs an action as a step of this instance, unless the instance has terminated by then. */
-        void after(long delay, Runnable action) {
-            at(now + delay, () -> {
+        void scheduleAfter(long delay, Runnable action) {
+            scheduleAt(now + delay, () -> {
                 if (now < resumesAt) {
-                    after(resumesAt - now, action);
+                    scheduleAfter(resumesAt - now, action);
                 } else if (instances.contains(this)) {
                     action.run();
                     dispatchPendingWork();
@@ -228,7 +228,7 @@ final class DurableWalk {
                             "an unhandled message was deleted"));
             deleted.clear();
             dispatcher.wake(now);
-            after(NANOS_PER_SECOND, this::heartbeat);
+            scheduleAfter(NANOS_PER_SECOND, this::heartbeat);
         }
 
         /** Handles a random number of messages, so that some instances are slower than others. */
@@ -252,7 +252,7 @@ final class DurableWalk {
                 long due = dispatcher.nextDueAt();
                 if (due < alarmAt) {
                     alarmAt = due;
-                    after(Math.max(0, due - now), () -> alarmAt = alarmAt == due ? Alarm.NEVER : alarmAt);
+                    scheduleAfter(Math.max(0, due - now), () -> alarmAt = alarmAt == due ? Alarm.NEVER : alarmAt);
                 }
             }
             if (dispatcher.isFinished()) {
@@ -262,9 +262,9 @@ final class DurableWalk {
         }
 
         private void sendPoll(Poll poll) {
-            at(now + delay(), () -> {
+            scheduleAt(now + delay(), () -> {
                 if (shouldInjectFault(40)) {
-                    after(delay(), () -> dispatcher.onPollFailed(now));
+                    scheduleAfter(delay(), () -> dispatcher.onPollFailed(now));
                     return;
                 }
                 Map<String, KeyRow> before = Map.copyOf(tables.keys);
@@ -276,7 +276,7 @@ final class DurableWalk {
                         .forEach(release -> backoffUntil.put(
                                 release.position(),
                                 tables.now + release.backoff().toNanos() / 1_000));
-                after(
+                scheduleAfter(
                         delay(),
                         shouldInjectFault(40)
                                 ? () -> dispatcher.onPollFailed(now)
@@ -308,7 +308,7 @@ final class DurableWalk {
             check(
                     tables.now >= backoffUntil.getOrDefault(position, 0L),
                     "a message was redelivered before its backoff had ended");
-            after(
+            scheduleAfter(
                     shouldInjectFault(12)
                             ? random.nextLong(14 * NANOS_PER_SECOND)
                             : random.nextLong(40 * NANOS_PER_MILLI),

@@ -39,7 +39,7 @@ class DurableWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(500, seed -> new DurableWalk(seed).run());
     }
 
@@ -52,7 +52,7 @@ class DurableWalkTests {
                 new Mutation(
                         "a key continues after a failure",
                         outOfOrder,
-                        Mutant.of(Dispatcher.class, "outcome == Outcome.DONE && !held", "!held")),
+                        Mutant.of(Dispatcher.class, "outcome == Outcome.DONE && !claimedKey", "!claimedKey")),
                 new Mutation(
                         "a lease is measured from the response",
                         startedWithoutLease,
@@ -63,8 +63,11 @@ class DurableWalkTests {
                 new Mutation(
                         "a claimed key is kept indefinitely",
                         startedWithoutLease,
-                        Mutant.of(Dispatcher.class, "isStopped || now >= held.startDeadline", "isStopped")
-                                .and(Dispatcher.class, "held -> held.startDeadline", "held -> Alarm.NEVER")),
+                        Mutant.of(Dispatcher.class, "isStopped || now >= claimedKey.startDeadline", "isStopped")
+                                .and(
+                                        Dispatcher.class,
+                                        "claimedKey -> claimedKey.startDeadline",
+                                        "claimedKey -> Alarm.NEVER")),
                 new Mutation(
                         "new messages ignore rows that were not read",
                         leaseTakenFromOwner,
@@ -92,7 +95,10 @@ class DurableWalkTests {
                 new Mutation(
                         "a message that was only assigned to a key counts as handled",
                         deletedUnhandled,
-                        Mutant.of(TopicProgress.class, "pendingOf(listener.listener()).first() - 1", "Long.MAX_VALUE")),
+                        Mutant.of(
+                                TopicProgress.class,
+                                "pendingWorkOf(listener.listener()).first() - 1",
+                                "Long.MAX_VALUE")),
                 new Mutation(
                         "messages are retained only for running listeners",
                         deletedUnhandled,

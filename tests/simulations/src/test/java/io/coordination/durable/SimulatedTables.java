@@ -67,7 +67,8 @@ final class SimulatedTables implements KeyTransaction {
                 .forEach(cursor -> cursors.merge(
                         id(cursor.listener(), cursor.node()),
                         cursor,
-                        (existing, put) -> put.withPosition(Math.max(existing.position(), put.position()))));
+                        (existing, updated) ->
+                                updated.withPosition(Math.max(existing.position(), updated.position()))));
         changes.delete().forEach(cursor -> cursors.remove(id(cursor.listener(), cursor.node())));
     }
 
@@ -91,7 +92,7 @@ final class SimulatedTables implements KeyTransaction {
     }
 
     @Override
-    public Snapshot begin(List<String> requestedKeys, int earliest, int messages) {
+    public Snapshot begin(List<String> requestedKeys, int maxKeys, int maxMessages) {
         return new Snapshot(
                 now,
                 requestedKeys.stream()
@@ -100,11 +101,11 @@ final class SimulatedTables implements KeyTransaction {
                         .toList(),
                 keys.values().stream()
                         .sorted(Comparator.comparingLong(KeyRow::dueAt))
-                        .limit(earliest)
+                        .limit(maxKeys)
                         .map(this::withFirstPosition)
                         .toList(),
                 log.tailMap(cursors.get(id(ONCE_LISTENER, "")).position(), false).values().stream()
-                        .limit(messages)
+                        .limit(maxMessages)
                         .toList());
     }
 
@@ -138,10 +139,10 @@ final class SimulatedTables implements KeyTransaction {
     }
 
     @Override
-    public void write(long cursor, Map<Long, String> added, List<KeyRow> put, List<String> delete) {
+    public void write(long cursor, Map<Long, String> added, List<KeyRow> rowsToPut, List<String> keysToDelete) {
         advance(ONCE_LISTENER, "", cursor);
         deliveries.putAll(added);
-        delete.forEach(keys::remove);
-        put.forEach(row -> keys.put(row.key(), row));
+        keysToDelete.forEach(keys::remove);
+        rowsToPut.forEach(row -> keys.put(row.key(), row));
     }
 }

@@ -19,8 +19,8 @@ class ElectionMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation, InjectedDefect weakness) {
-        mutation.assertDetectedWithin(MAX_SEEDS, seed -> new ElectionWalk(seed, weakness).run());
+    void mutationIsDetected(Mutation mutation, InjectedDefect defect) {
+        mutation.assertDetectedWithin(MAX_SEEDS, seed -> new ElectionWalk(seed, defect).run());
     }
 
     static Stream<Arguments> mutations() {

@@ -181,10 +181,11 @@ final class ElectionWalk {
             throw createViolation(currentLeader.self + " leads with priority " + currentLeader.priority
                     + " although the highest priority is " + highestPriority);
         }
-        long before = links.messageCount;
+        long messageCountBefore = links.messageCount;
         advance(60_000);
-        if (links.messageCount - before > 90L * nodes.size() * nodes.size()) {
-            throw createViolation((links.messageCount - before) + " messages were sent during an idle minute");
+        if (links.messageCount - messageCountBefore > 90L * nodes.size() * nodes.size()) {
+            throw createViolation(
+                    (links.messageCount - messageCountBefore) + " messages were sent during an idle minute");
         }
     }
 
@@ -242,11 +243,12 @@ final class ElectionWalk {
     }
 
     void onDecided(ElectionResult result) {
-        ProcessId before = winners.putIfAbsent(result.number(), result.winner());
-        if (before == null) {
+        ProcessId previousWinner = winners.putIfAbsent(result.number(), result.winner());
+        if (previousWinner == null) {
             count("elections");
-        } else if (!before.equals(result.winner())) {
-            reportProblem("election " + result.number() + " has two winners: " + before + " and " + result.winner());
+        } else if (!previousWinner.equals(result.winner())) {
+            reportProblem(
+                    "election " + result.number() + " has two winners: " + previousWinner + " and " + result.winner());
         }
     }
 
@@ -255,8 +257,8 @@ final class ElectionWalk {
         problems.add(message);
     }
 
-    void count(String message) {
-        counts.merge(message, 1L, Long::sum);
+    void count(String event) {
+        counts.merge(event, 1L, Long::sum);
     }
 
     void addTrace(String message) {

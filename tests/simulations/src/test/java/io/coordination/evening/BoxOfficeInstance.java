@@ -60,7 +60,7 @@ final class BoxOfficeInstance {
     private final PeerLeaseStore leaseStore;
     private final DistributedLockManager locks;
     private final AtomicOperationExecutor operations;
-    private final CrossInstanceSynchronizer messages;
+    private final CrossInstanceSynchronizer synchronizer;
     private final InstanceCoordinator coordinator;
     private final SharedStates states;
     private int orderCount;
@@ -99,7 +99,7 @@ final class BoxOfficeInstance {
                         .workers(time::execute)
                         .build(),
                 simulation.states);
-        messages = new SynchronizerBuilder(self, new StringCodec())
+        synchronizer = new SynchronizerBuilder(self, new StringCodec())
                 .channel(channel)
                 .timeSource(time)
                 .scheduler(time)
@@ -114,12 +114,13 @@ final class BoxOfficeInstance {
                 .scheduler(time)
                 .callbacks(time::execute)
                 .build();
-        Object unused = messages.subscribe(Subscriber.of("sold", String.class, message -> onSale(message.payload())));
+        Object unused =
+                synchronizer.subscribe(Subscriber.of("sold", String.class, message -> onSale(message.payload())));
     }
 
     void start() {
         leaseStore.start();
-        messages.start();
+        synchronizer.start();
         coordinator.start();
         time.execute(this::expireReservations);
     }
@@ -149,13 +150,13 @@ final class BoxOfficeInstance {
                 .withOptions(options -> options.withRollbackAttempts(1))
                 .withRollback(purchase::undo));
         lease.onLost(loss -> handle.cancel("its lease was lost"));
-        Object unused = handle.result().whenComplete((sold, failure) -> {
+        Object unused = handle.result().whenComplete((soldOrder, failure) -> {
             simulation.recordOutcome(order, failure);
             if (failure == null) {
                 publishSale(seat, order);
             }
         });
-        Object unusedClose = handle.settled().thenRun(lease::close);
+        Object unusedLeaseClose = handle.settled().thenRun(lease::close);
     }
 
     void transitionOrder(String order, OrderState to, Lease lease) {
@@ -204,16 +205,16 @@ final class BoxOfficeInstance {
 
     private void publishSale(int seat, String order) {
         try {
-            Object unused = messages.publish(
+            Object unused = synchronizer.publish(
                     "sold", seat + " " + order, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
-            simulation.published(order);
+            simulation.recordPublished(order);
         } catch (MessageRefusedException exception) {
             simulation.count("messages refused");
         }
     }
 
-    private void onSale(String sold) {
-        String[] parts = sold.split(" ", 2);
+    private void onSale(String payload) {
+        String[] parts = payload.split(" ", 2);
         if (!receivedSales.add(parts[1])) {
             simulation.reportProblem(self + " was notified twice that " + parts[1] + " is sold");
         }
@@ -224,7 +225,7 @@ final class BoxOfficeInstance {
 
     /** Returns a human-readable status of message delivery. */
     String describeMessageStatus() {
-        return messages.status().toString();
+        return synchronizer.status().toString();
     }
 
     boolean isIdle() {
@@ -232,8 +233,8 @@ final class BoxOfficeInstance {
                 && operations.operations().isEmpty();
     }
 
-    private static Resource seat(int seat) {
-        return Resource.of("seat", Integer.toString(seat));
+    private static Resource seat(int seatNumber) {
+        return Resource.of("seat", Integer.toString(seatNumber));
     }
 
     private final class TracingObserver implements MessageObserver {

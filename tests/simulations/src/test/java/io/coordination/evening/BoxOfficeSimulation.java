@@ -215,17 +215,17 @@ final class BoxOfficeSimulation {
     /** Records the outcome reported to the buyer: sold, refused or unknown. */
     void recordOutcome(String order, @Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        String message = cause == null ? "sold" : cause.getClass().getSimpleName();
+        String outcome = cause == null ? "sold" : cause.getClass().getSimpleName();
         if (!(cause instanceof RefusedException)) {
-            log(order + ": " + message);
+            log(order + ": " + outcome);
         }
-        count(message);
+        count(outcome);
         if (cause == null || cause instanceof RefusedException) {
             reportedOutcomes.put(order, cause == null);
         }
     }
 
-    void published(String order) {
+    void recordPublished(String order) {
         published.add(order);
     }
 
@@ -233,8 +233,8 @@ final class BoxOfficeSimulation {
         problems.add(message);
     }
 
-    void count(String message) {
-        counts.merge(message, 1L, Long::sum);
+    void count(String event) {
+        counts.merge(event, 1L, Long::sum);
     }
 
     void log(String message) {

@@ -14,7 +14,7 @@ final class HistoryInvariants {
     private static final long OVERDUE_AFTER_MILLIS = 60_000;
     private static final int HISTORY_SIZE = 20;
 
-    private final SimulationContext world;
+    private final SimulationContext context;
     private final WalkJob job;
     private final List<JobRun> lastRuns = new ArrayList<>();
     private final Set<Attempt> failuresSinceSuccess = new HashSet<>();
@@ -27,8 +27,8 @@ final class HistoryInvariants {
 
     private long latestTick;
 
-    HistoryInvariants(SimulationContext world, WalkJob job) {
-        this.world = world;
+    HistoryInvariants(SimulationContext context, WalkJob job) {
+        this.context = context;
         this.job = job;
     }
 
@@ -37,18 +37,18 @@ final class HistoryInvariants {
     }
 
     /** Called when the instance that ran the job has recorded the end of its run. */
-    void recordedEnd(Attempt attempt, JobRun run) {
-        world.require(
+    void onEndRecorded(Attempt attempt, JobRun run) {
+        context.require(
                 attempt.recordedOutcome == null
                         || (attempt.recordedOutcome == Outcome.CRASHED && attempt.wasConsideredCrashed),
                 "a run is recorded twice",
                 attempt);
-        world.require(run.outcome() == attempt.outcome, "the history has a wrong outcome", List.of(attempt, run));
-        world.require(
+        context.require(run.outcome() == attempt.outcome, "the history has a wrong outcome", List.of(attempt, run));
+        context.require(
                 (run.failure() != null) == (attempt.outcome == Outcome.FAILED || attempt.outcome == Outcome.CRASHED),
                 "the history has a wrong exception",
                 run);
-        world.require(
+        context.require(
                 Math.abs(attempt.claimedAt() + run.duration().toMillis() - attempt.endedAt) <= TOLERANCE_MILLIS,
                 "the history has a wrong time",
                 List.of(attempt, run));
@@ -57,7 +57,7 @@ final class HistoryInvariants {
 
     /** Called when another instance has recorded this run as crashed. */
     void onCrashSuspected(Attempt attempt, JobRun run) {
-        world.require(run.outcome() == Outcome.CRASHED, "the history has a wrong outcome", List.of(attempt, run));
+        context.require(run.outcome() == Outcome.CRASHED, "the history has a wrong outcome", List.of(attempt, run));
         add(attempt, run);
     }
 
@@ -83,30 +83,32 @@ final class HistoryInvariants {
 
     /** Called when a claim has been removed from the row, with or without a history entry. */
     void onClaimRemoved() {
-        latestTick = job.expected().nextTick(world.now(), world.now());
+        latestTick = job.expected().nextTick(context.now(), context.now());
     }
 
     void check(JobStatus status, List<JobRun> history, boolean isClaimed) {
-        world.require(history.equals(lastRuns), "the history does not match the latest runs", job.name());
-        world.require((status.running() != null) == isClaimed, "the status has a wrong current run", status);
-        world.require(
+        context.require(history.equals(lastRuns), "the history does not match the latest runs", job.name());
+        context.require((status.running() != null) == isClaimed, "the status has a wrong current run", status);
+        context.require(
                 status.failures() == failuresSinceSuccess.size(), "the status has a wrong count of failures", status);
-        long recordedEnd =
+        long reportedLastSuccess =
                 status.lastSuccess() == null ? 0 : status.lastSuccess().toEpochMilli();
-        world.require(
-                Math.abs(recordedEnd - lastSuccess) <= TOLERANCE_MILLIS, "the status has a wrong last success", status);
+        context.require(
+                Math.abs(reportedLastSuccess - lastSuccess) <= TOLERANCE_MILLIS,
+                "the status has a wrong last success",
+                status);
         if (status.isFailingRepeatedly()) {
-            world.count("jobs that keep failing");
+            context.count("jobs that keep failing");
         }
-        long overdueThreshold = world.now() - OVERDUE_AFTER_MILLIS;
+        long overdueThreshold = context.now() - OVERDUE_AFTER_MILLIS;
         if (status.overdue()) {
-            world.count("overdue jobs");
-            world.require(
+            context.count("overdue jobs");
+            context.require(
                     earliestTick < overdueThreshold + TOLERANCE_MILLIS,
                     "an on-time job is reported as overdue",
                     status);
         } else if (!isClaimed && earliestTick > 0) {
-            world.require(
+            context.require(
                     latestTick > overdueThreshold - TOLERANCE_MILLIS,
                     "a stopped job is not reported as overdue",
                     status);

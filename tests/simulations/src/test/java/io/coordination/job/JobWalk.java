@@ -60,11 +60,11 @@ final class JobWalk {
             Fault.MANUAL_RUN);
 
     final Scenario scenario;
-    final SimulationContext world;
+    final SimulationContext context;
     final SimulatedStore store;
     final FaultTriggers faultTriggers = new FaultTriggers();
 
-    private final Map<String, TickInvariants> ticks = new LinkedHashMap<>();
+    private final Map<String, TickInvariants> invariantsByJob = new LinkedHashMap<>();
     private final Map<String, LingeringLock> locks = new LinkedHashMap<>();
     private final List<SimulatedInstance> instances = new ArrayList<>();
     private final long lease;
@@ -81,17 +81,17 @@ final class JobWalk {
         this.scenario = scenario;
         lease = scenario.lease();
         faultsEndAt = scenario.start() + scenario.length();
-        world = new SimulationContext(seed, scenario.start(), counts, trace);
+        context = new SimulationContext(seed, scenario.start(), counts, trace);
         store = new SimulatedStore(
-                world, lease, (writer, change) -> ticks(change.job()).onWrite(writer, change));
+                context, lease, (writer, change) -> invariantsOf(change.job()).onWrite(writer, change));
         for (WalkJob job : scenario.jobs()) {
-            ticks.put(job.name(), new TickInvariants(world, job, lease));
-            locks.put(job.name(), new LingeringLock(world, store, lease));
+            invariantsByJob.put(job.name(), new TickInvariants(context, job, lease));
+            locks.put(job.name(), new LingeringLock(context, store, lease));
         }
     }
 
-    TickInvariants ticks(String job) {
-        return Objects.requireNonNull(ticks.get(job));
+    TickInvariants invariantsOf(String job) {
+        return Objects.requireNonNull(invariantsByJob.get(job));
     }
 
     LingeringLock lock(String job) {
@@ -99,28 +99,28 @@ final class JobWalk {
     }
 
     boolean isInjectingFaults() {
-        return world.now() < faultsEndAt;
+        return context.now() < faultsEndAt;
     }
 
     void run() {
         for (int i = 0; i < scenario.instances(); i++) {
-            world.scheduleAfter(world.randomBetween(0, lease), this::startInstance);
+            context.scheduleAfter(context.randomBetween(0, lease), this::startInstance);
         }
-        world.scheduleAfter(0, this::scheduleNextFault);
-        world.scheduleAfter(0, this::checkStatuses);
-        ticks.values().forEach(this::expectNextTick);
-        world.advance(Duration.ofMillis(scenario.length() + scenario.quietPeriod()));
-        ticks.values().forEach(job -> job.requireAllTicksUntil(faultsEndAt));
+        context.scheduleAfter(0, this::scheduleNextFault);
+        context.scheduleAfter(0, this::checkStatuses);
+        invariantsByJob.values().forEach(this::expectNextTick);
+        context.advance(Duration.ofMillis(scenario.length() + scenario.quietPeriod()));
+        invariantsByJob.values().forEach(job -> job.requireAllTicksUntil(faultsEndAt));
         instances.forEach(instance ->
-                world.require(!instance.hasPendingManualRun(), "a manual run never starts", instance.machine.name));
-        world.throwIfViolated();
+                context.require(!instance.hasPendingManualRun(), "a manual run never starts", instance.machine.name));
+        context.throwIfViolated();
     }
 
     private void startInstance() {
         SimulatedInstance instance = new SimulatedInstance(this, "i" + nextInstanceNumber++);
         instance.machine.pauseUntil(allPausedUntil);
         instances.add(instance);
-        world.log(() -> instance.machine.name + " starts");
+        context.log(() -> instance.machine.name + " starts");
     }
 
     // ---- checks
@@ -134,10 +134,10 @@ final class JobWalk {
 
     private void expectNextTick(TickInvariants job) {
         ExpectedTicks expected = job.job.expected();
-        long due = expected.nextTick(world.now(), world.now());
+        long due = expected.nextTick(context.now(), context.now());
         // For a schedule without fixed times, each interval must contain a claim
-        long since = expected instanceof ExpectedTicks.IntervalBased ? world.now() : due;
-        world.scheduleAt(due + MAX_CLAIM_DELAY_MILLIS + maxTimerDrift(due - world.now()), () -> {
+        long since = expected instanceof ExpectedTicks.IntervalBased ? context.now() : due;
+        context.scheduleAt(due + MAX_CLAIM_DELAY_MILLIS + maxTimerDrift(due - context.now()), () -> {
             findInstanceHealthySince(since - job.job.initialDelay())
                     .ifPresent(instance -> job.requireClaimSince(since, instance.machine));
             expectNextTick(job);
@@ -150,14 +150,14 @@ final class JobWalk {
     }
 
     private void checkStatuses() {
-        findInstanceHealthySince(world.now()).ifPresent(instance -> {
+        findInstanceHealthySince(context.now()).ifPresent(instance -> {
             Map<String, List<JobRun>> histories = instance.registry.histories();
             for (JobStatus status : instance.inspect(instance.registry::statuses)) {
-                TickInvariants job = ticks(status.name());
+                TickInvariants job = invariantsOf(status.name());
                 job.history.check(status, Objects.requireNonNull(histories.get(status.name())), job.isClaimed());
             }
         });
-        world.scheduleAfter(world.randomBetween(0, 6 * scenario.meanFaultInterval()), this::checkStatuses);
+        context.scheduleAfter(context.randomBetween(0, 6 * scenario.meanFaultInterval()), this::checkStatuses);
     }
 
     // ---- faults
@@ -167,32 +167,32 @@ final class JobWalk {
             faultTriggers.clear();
             return;
         }
-        Fault fault = world.pickRandom(FAULTS);
-        if (world.chanceOneIn(4) && !instances.isEmpty()) {
-            inject(fault, world.pickRandom(instances));
+        Fault fault = context.pickRandom(FAULTS);
+        if (context.chanceOneIn(4) && !instances.isEmpty()) {
+            inject(fault, context.pickRandom(instances));
         } else {
-            Point point = world.pickRandom(List.of(Point.values()));
-            faultTriggers.register(world.pickRandom(scenario.jobs()).name(), point, instance -> {
-                world.count(fault == Fault.KILL ? "KILL " + point : "faults at a point");
+            Point point = context.pickRandom(List.of(Point.values()));
+            faultTriggers.register(context.pickRandom(scenario.jobs()).name(), point, instance -> {
+                context.count(fault == Fault.KILL ? "KILL " + point : "faults at a point");
                 inject(fault, instance);
             });
         }
-        world.scheduleAt(
-                Math.min(faultsEndAt, world.now() + world.randomBetween(0, 2 * scenario.meanFaultInterval())),
+        context.scheduleAt(
+                Math.min(faultsEndAt, context.now() + context.randomBetween(0, 2 * scenario.meanFaultInterval())),
                 this::scheduleNextFault);
     }
 
     private void inject(Fault fault, SimulatedInstance instance) {
         Machine machine = instance.machine;
-        long duration = world.randomBetween(1, world.chanceOneIn(2) ? lease : 3 * lease);
-        long until = world.now() + duration;
-        world.log(() -> fault + " at " + machine.name + " for " + duration + " ms");
-        world.count(fault.name());
-        if (world.chanceOneIn(4)) {
+        long duration = context.randomBetween(1, context.chanceOneIn(2) ? lease : 3 * lease);
+        long until = context.now() + duration;
+        context.log(() -> fault + " at " + machine.name + " for " + duration + " ms");
+        context.count(fault.name());
+        if (context.chanceOneIn(4)) {
             // A second fault hits the instance while it recovers
-            world.scheduleAt(until + world.randomBetween(0, lease / 4), () -> {
+            context.scheduleAt(until + context.randomBetween(0, lease / 4), () -> {
                 if (isInjectingFaults() && instances.contains(instance)) {
-                    inject(world.pickRandom(FAULTS), instance);
+                    inject(context.pickRandom(FAULTS), instance);
                 }
             });
         }
@@ -202,7 +202,7 @@ final class JobWalk {
                 machine.kill();
             }
             case STOP -> {
-                replace(instance, world.randomBetween(0, lease));
+                replace(instance, context.randomBetween(0, lease));
                 machine.execute(() -> instance.stop(duration));
             }
             case PAUSE -> {
@@ -219,7 +219,8 @@ final class JobWalk {
             }
             case OUTAGE -> injectGlobalFault(until, () -> store.unavailableUntil = until);
             case PAUSE_ALL -> injectGlobalFault(until, () -> pauseAll(until));
-            case KILL_ALL -> killAll(world.randomBetween(1, world.chanceOneIn(4) ? scenario.downtime() : 3 * lease));
+            case KILL_ALL ->
+                killAll(context.randomBetween(1, context.chanceOneIn(4) ? scenario.downtime() : 3 * lease));
             case BUSY_THREAD -> instance.occupyThread(duration);
             case DECLINING -> {
                 instance.declinesUntil = until;
@@ -235,9 +236,9 @@ final class JobWalk {
      * request times.
      */
     private void runNow(SimulatedInstance instance) {
-        if (world.now() > lastManualRunAt + 2 * TickInvariants.TOLERANCE_MILLIS) {
-            lastManualRunAt = world.now();
-            instance.runNow(world.pickRandom(scenario.jobs()).name());
+        if (context.now() > lastManualRunAt + 2 * TickInvariants.TOLERANCE_MILLIS) {
+            lastManualRunAt = context.now();
+            instance.runNow(context.pickRandom(scenario.jobs()).name());
         }
     }
 
@@ -246,7 +247,7 @@ final class JobWalk {
      * could hit only the calls of one instance, which would then be the only one disconnected from the store.
      */
     private void injectGlobalFault(long until, Runnable fault) {
-        if (world.now() > haltedUntil + lease) {
+        if (context.now() > haltedUntil + lease) {
             haltedUntil = until;
             fault.run();
         }
@@ -261,14 +262,14 @@ final class JobWalk {
 
     private void killAll(long downtime) {
         for (SimulatedInstance instance : List.copyOf(instances)) {
-            replace(instance, downtime + world.randomBetween(0, lease));
+            replace(instance, downtime + context.randomBetween(0, lease));
             instance.machine.kill();
         }
     }
 
     private void replace(SimulatedInstance instance, long delay) {
         if (instances.remove(instance)) {
-            world.scheduleAt(Math.min(faultsEndAt, world.now() + delay), this::startInstance);
+            context.scheduleAt(Math.min(faultsEndAt, context.now() + delay), this::startInstance);
         }
     }
 }

@@ -37,7 +37,7 @@ class JobWalkTests {
                     "now.nanos() + 288 * REFRESH_INTERVAL_NANOS");
 
     @Test
-    void ticksOfAYearRunOnceExceptForCrashRetries() {
+    void eachTickRunsOnceUnlessRetriedAfterCrash() {
         Map<String, Integer> counts = DAILY_REFRESH.run(() -> runWalks(seed -> Scenario.year(), YEARS));
 
         assertThat(counts).doesNotContainKey("ticks that have used up their retries");
@@ -106,7 +106,7 @@ class JobWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.coordination.job.JobMutations#all")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(1_000, seed -> run(Scenario.dense(seed), seed));
     }
 

@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 /** A model of a job's lock. If its holder can neither renew nor release it, it stays held until its lease expires. */
 final class LingeringLock {
 
-    private final SimulationContext world;
+    private final SimulationContext context;
     private final SimulatedStore store;
     private final long lease;
 
     private @Nullable Attempt holder;
     private long expiresAt;
 
-    LingeringLock(SimulationContext world, SimulatedStore store, long lease) {
-        this.world = world;
+    LingeringLock(SimulationContext context, SimulatedStore store, long lease) {
+        this.context = context;
         this.store = store;
         this.lease = lease;
     }
@@ -25,23 +25,23 @@ final class LingeringLock {
         if (!store.isReachable(attempt.machine)) {
             return NotRun.LOCK_UNAVAILABLE;
         }
-        if (world.now() < expiresAt) {
-            world.count("busy locks");
+        if (context.now() < expiresAt) {
+            context.count("busy locks");
             return NotRun.LOCK_BUSY;
         }
         holder = attempt;
-        expiresAt = world.now() + lease;
+        expiresAt = context.now() + lease;
         attempt.machine.schedule(lease / 3, () -> renew(attempt));
         return null;
     }
 
     boolean isHeldBy(Attempt attempt) {
-        return attempt.equals(holder) && world.now() < expiresAt;
+        return attempt.equals(holder) && context.now() < expiresAt;
     }
 
     private void renew(Attempt attempt) {
         if (isHeldBy(attempt) && attempt.isRunning()) {
-            expiresAt = store.isReachable(attempt.machine) ? world.now() + lease : expiresAt;
+            expiresAt = store.isReachable(attempt.machine) ? context.now() + lease : expiresAt;
             attempt.machine.schedule(lease / 3, () -> renew(attempt));
         }
     }

@@ -24,7 +24,7 @@ final class Machine implements TimeSource, Scheduler {
     long flakyUntil;
     boolean isDead;
 
-    private final SimulationContext world;
+    private final SimulationContext context;
     private final long origin;
 
     /**
@@ -36,13 +36,13 @@ final class Machine implements TimeSource, Scheduler {
     private long lastReading;
     private int readingCount;
 
-    Machine(SimulationContext world, String name) {
-        this.world = world;
+    Machine(SimulationContext context, String name) {
+        this.context = context;
         this.name = name;
-        startedAt = world.now();
+        startedAt = context.now();
         faultyUntil = startedAt;
-        drift = 1_000_000 / world.randomBetween(1, 50) * (world.chanceOneIn(2) ? 1 : -1);
-        origin = world.randomBetween(0, 1_000_000_000_000L) - applyDrift(world.nanos());
+        drift = 1_000_000 / context.randomBetween(1, 50) * (context.chanceOneIn(2) ? 1 : -1);
+        origin = context.randomBetween(0, 1_000_000_000_000L) - applyDrift(context.nanos());
         stepWallClock();
     }
 
@@ -51,7 +51,7 @@ final class Machine implements TimeSource, Scheduler {
     }
 
     void stepWallClock() {
-        skew = world.randomBetween(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS);
+        skew = context.randomBetween(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS);
     }
 
     void markFaultyUntil(long time) {
@@ -75,17 +75,17 @@ final class Machine implements TimeSource, Scheduler {
 
     @Override
     public Moment now() {
-        return new Moment(nanos(), (world.now() + skew) * 1_000);
+        return new Moment(nanos(), (context.now() + skew) * 1_000);
     }
 
     @Override
     public long nanos() {
-        long nanos = world.nanos();
+        long nanos = context.nanos();
         readingCount = nanos == lastReading ? readingCount + 1 : 0;
         lastReading = nanos;
         if (readingCount > MAX_READINGS_PER_INSTANT) {
             // Only an exception can end a loop in which no time passes
-            world.require(false, "an instance is in a busy loop", name);
+            context.require(false, "an instance is in a busy loop", name);
             throw new IllegalStateException(name + " is in a busy loop.");
         }
         return origin + applyDrift(nanos);
@@ -93,17 +93,17 @@ final class Machine implements TimeSource, Scheduler {
 
     /** Runs the task on another thread, which takes a moment to wake up. */
     void execute(Runnable task) {
-        world.scheduleAtNanos(world.nanos() + world.randomBetween(0, 500_000), () -> run(task));
+        context.scheduleAtNanos(context.nanos() + context.randomBetween(0, 500_000), () -> run(task));
     }
 
     void schedule(long millis, Runnable task) {
-        world.scheduleAfter(millis, () -> run(task));
+        context.scheduleAfter(millis, () -> run(task));
     }
 
     @Override
     public Scheduled at(long nanos, Runnable task) {
         long elapsed = nanos - origin;
-        world.scheduleAtNanos(elapsed - elapsed / (drift + 1) + 2, () -> run(task));
+        context.scheduleAtNanos(elapsed - elapsed / (drift + 1) + 2, () -> run(task));
         return () -> {
             throw new UnsupportedOperationException("Job timers must not be canceled.");
         };
@@ -113,8 +113,8 @@ final class Machine implements TimeSource, Scheduler {
         if (isDead) {
             return;
         }
-        if (world.now() < pausedUntil) {
-            world.scheduleAt(pausedUntil + world.randomBetween(0, 5), () -> run(task));
+        if (context.now() < pausedUntil) {
+            context.scheduleAt(pausedUntil + context.randomBetween(0, 5), () -> run(task));
         } else {
             task.run();
         }

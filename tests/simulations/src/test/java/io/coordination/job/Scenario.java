@@ -80,8 +80,11 @@ record Scenario(
         List<List<WalkJob>> choices = List.of(
                 List.of(everySecond.withRetriesAndCatchUp(1), twoSchedules, delay),
                 List.of(everySecond, rate.withRetriesAndCatchUp(2), delay.withRetriesAndCatchUp(1)),
-                List.of(everySecond.with(1, 2), twoSchedules.withRetriesAndCatchUp(3), rate),
-                List.of(everySecond.with(2, 0), everySecond.with(0, 1), rate.with(1, 0)));
+                List.of(everySecond.withRetrySettings(1, 2), twoSchedules.withRetriesAndCatchUp(3), rate),
+                List.of(
+                        everySecond.withRetrySettings(2, 0),
+                        everySecond.withRetrySettings(0, 1),
+                        rate.withRetrySettings(1, 0)));
         List<WalkJob> jobs = choices.get(Math.floorMod(seed, choices.size()));
         return new Scenario(jobs, 3, NEW_YEAR, MINUTE, 30 * SECOND, 3 * SECOND, 150, 2 * SECOND, 8 * SECOND);
     }

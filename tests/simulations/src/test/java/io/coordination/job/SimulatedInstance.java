@@ -27,7 +27,7 @@ final class SimulatedInstance implements JobStore {
     /** Until this time, the instance runs no job, like an instance that is not the leader. */
     long declinesUntil;
 
-    private final SimulationContext world;
+    private final SimulationContext context;
     private final JobWalk walk;
     private final Queue<Runnable> waitingCalls = new ArrayDeque<>();
     private final Set<String> requestedManualRuns = new HashSet<>();
@@ -35,13 +35,13 @@ final class SimulatedInstance implements JobStore {
     private int nextOwnerNumber;
     private boolean isStopping;
     private boolean isClaiming;
-    private boolean isInspected;
+    private boolean isInspecting;
 
     SimulatedInstance(JobWalk walk, String name) {
         this.walk = walk;
-        world = walk.world;
-        machine = new Machine(world, name);
-        freeThreads = world.chanceOneIn(3) ? 1 : walk.scenario.jobs().size();
+        context = walk.context;
+        machine = new Machine(context, name);
+        freeThreads = context.chanceOneIn(3) ? 1 : walk.scenario.jobs().size();
         registry = new JobRegistry(
                 () -> this, name, () -> name + "-" + nextOwnerNumber++, machine::execute, machine, machine);
         for (WalkJob job : walk.scenario.jobs()) {
@@ -68,7 +68,7 @@ final class SimulatedInstance implements JobStore {
             freeThreads--;
             machine.execute(call);
         } else {
-            world.count("calls that wait for a thread");
+            context.count("calls that wait for a thread");
             waitingCalls.add(call);
         }
     }
@@ -78,7 +78,7 @@ final class SimulatedInstance implements JobStore {
         if (next == null) {
             freeThreads++;
         } else {
-            machine.markFaultyUntil(world.now());
+            machine.markFaultyUntil(context.now());
             machine.execute(next);
         }
     }
@@ -100,22 +100,22 @@ final class SimulatedInstance implements JobStore {
     }
 
     private void claim(String job, Firing firing) {
-        if (world.now() < declinesUntil) {
+        if (context.now() < declinesUntil) {
             requestedManualRuns.remove(job);
-            end(firing, world.chanceOneIn(4) ? NotRun.NOT_REACHED : NotRun.DECLINED);
+            end(firing, context.chanceOneIn(4) ? NotRun.NOT_REACHED : NotRun.DECLINED);
             return;
         }
         isClaiming = true;
         JobTick tick = firing.begin(HOLD);
         isClaiming = false;
         Attempt attempt =
-                tick == null || machine.isDead ? null : walk.ticks(job).onClaimConfirmed(machine, tick);
+                tick == null || machine.isDead ? null : walk.invariantsOf(job).onClaimConfirmed(machine, tick);
         if (attempt == null) {
             end(firing, new JobCallResult.Ran(null));
             return;
         }
         if (attempt.isManual() && !attempt.isRetry()) {
-            world.require(requestedManualRuns.remove(job), "a manual run has no request", attempt);
+            context.require(requestedManualRuns.remove(job), "a manual run has no request", attempt);
         }
         walk.faultTriggers.onReached(job, Point.BEFORE_LOCK, this);
         machine.schedule(1, () -> run(attempt, firing));
@@ -128,30 +128,30 @@ final class SimulatedInstance implements JobStore {
             end(firing, refusal);
             return;
         }
-        walk.ticks(attempt.job).onStart(attempt);
+        walk.invariantsOf(attempt.job).onStart(attempt);
         boolean isLong = walk.isInjectingFaults()
-                && world.chanceOneIn(walk.faultTriggers.isRegistered(attempt.job, Point.DURING_RUN) ? 2 : 12);
+                && context.chanceOneIn(walk.faultTriggers.isRegistered(attempt.job, Point.DURING_RUN) ? 2 : 12);
         long maxHalfDuration = isLong ? walk.scenario.lease() : walk.scenario.maxRunDuration() / 2;
-        machine.schedule(world.randomBetween(0, maxHalfDuration), () -> {
+        machine.schedule(context.randomBetween(0, maxHalfDuration), () -> {
             walk.faultTriggers.onReached(attempt.job, Point.DURING_RUN, this);
             // The second half begins after a pause of the process
             machine.execute(
-                    () -> machine.schedule(world.randomBetween(0, maxHalfDuration), () -> finish(attempt, firing)));
+                    () -> machine.schedule(context.randomBetween(0, maxHalfDuration), () -> finish(attempt, firing)));
         });
     }
 
     private void finish(Attempt attempt, Firing firing) {
         boolean hasLostLease = !walk.lock(attempt.job).isHeldBy(attempt);
-        if (walk.isInjectingFaults() && world.chanceOneIn(isStopping ? 2 : 40)) {
-            world.count("lost releases");
+        if (walk.isInjectingFaults() && context.chanceOneIn(isStopping ? 2 : 40)) {
+            context.count("lost releases");
         } else {
             walk.lock(attempt.job).release(attempt);
         }
-        if (hasLostLease && world.chanceOneIn(3)) {
+        if (hasLostLease && context.chanceOneIn(3)) {
             // The fencing guard rejected the commit
             recordEnd(attempt, Outcome.CRASHED);
             end(firing, new JobCallResult.Aborted(new ArithmeticException()));
-        } else if (world.chanceOneIn(isStopping ? 2 : 6)) {
+        } else if (context.chanceOneIn(isStopping ? 2 : 6)) {
             recordEnd(attempt, isStopping ? Outcome.CRASHED : Outcome.FAILED);
             end(firing, new JobCallResult.Ran(new ArithmeticException()));
         } else {
@@ -161,13 +161,13 @@ final class SimulatedInstance implements JobStore {
     }
 
     private void recordEnd(Attempt attempt, @Nullable Outcome outcome) {
-        world.log(() -> attempt + " ends: " + outcome);
+        context.log(() -> attempt + " ends: " + outcome);
         attempt.outcome = outcome;
-        attempt.endedAt = world.now();
+        attempt.endedAt = context.now();
     }
 
-    private void end(Firing firing, JobCallResult ending) {
-        Object unused = firing.end(ending).thenRun(this::releaseThread);
+    private void end(Firing firing, JobCallResult result) {
+        Object unused = firing.end(result).thenRun(this::releaseThread);
     }
 
     // ---- operators
@@ -196,9 +196,9 @@ final class SimulatedInstance implements JobStore {
 
     /** Lets a query read the store instantly and without faults, so that nothing changes in the meantime. */
     <T> T inspect(Supplier<T> query) {
-        isInspected = true;
+        isInspecting = true;
         T result = query.get();
-        isInspected = false;
+        isInspecting = false;
         return result;
     }
 
@@ -206,21 +206,21 @@ final class SimulatedInstance implements JobStore {
 
     @Override
     public Rows read(List<String> jobs) {
-        return isInspected ? walk.store.backingStore.read(jobs) : walk.store.read(machine, jobs);
+        return isInspecting ? walk.store.backingStore.read(jobs) : walk.store.read(machine, jobs);
     }
 
     @Override
     public Set<String> replace(List<Change> changes) {
         boolean isClaim = isClaiming;
         isClaiming = false;
-        changes.forEach(change -> reportTrapPoint(change, isClaim ? Point.BEFORE_CLAIM : Point.BEFORE_END_WRITE));
+        changes.forEach(change -> triggerFaultAt(change, isClaim ? Point.BEFORE_CLAIM : Point.BEFORE_END_WRITE));
         return walk.store.replace(
                 machine,
                 changes,
-                change -> reportTrapPoint(change, isClaim ? Point.AFTER_CLAIM : Point.AFTER_END_WRITE));
+                change -> triggerFaultAt(change, isClaim ? Point.AFTER_CLAIM : Point.AFTER_END_WRITE));
     }
 
-    private void reportTrapPoint(Change change, Point point) {
+    private void triggerFaultAt(Change change, Point point) {
         if (point == Point.BEFORE_CLAIM
                 || point == Point.AFTER_CLAIM
                 || !change.history().isEmpty()) {

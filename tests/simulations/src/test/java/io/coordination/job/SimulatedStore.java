@@ -23,22 +23,22 @@ final class SimulatedStore {
 
     long unavailableUntil;
 
-    private final SimulationContext world;
+    private final SimulationContext context;
     private final long lease;
     private final BiConsumer<Machine, Change> onWrite;
 
     /** The machines with a call in flight, outermost call first. */
     private final List<Machine> callers = new ArrayList<>();
 
-    SimulatedStore(SimulationContext world, long lease, BiConsumer<Machine, Change> onWrite) {
-        this.world = world;
+    SimulatedStore(SimulationContext context, long lease, BiConsumer<Machine, Change> onWrite) {
+        this.context = context;
         this.lease = lease;
         this.onWrite = onWrite;
-        backingStore = new LocalJobStore(() -> new Moment(0, world.now() * 1_000 + world.nanos() / 1_000 % 1_000));
+        backingStore = new LocalJobStore(() -> new Moment(0, context.now() * 1_000 + context.nanos() / 1_000 % 1_000));
     }
 
     boolean isReachable(Machine caller) {
-        return !caller.isDead && world.now() >= Math.max(unavailableUntil, caller.disconnectedUntil);
+        return !caller.isDead && context.now() >= Math.max(unavailableUntil, caller.disconnectedUntil);
     }
 
     Rows read(Machine caller, List<String> jobs) {
@@ -68,22 +68,22 @@ final class SimulatedStore {
     }
 
     private void writeLate(Machine caller, List<Change> changes) {
-        if (world.chanceOneIn(2)) {
-            long availableAt = Math.max(world.now(), Math.max(unavailableUntil, caller.disconnectedUntil));
-            world.scheduleAt(availableAt + world.randomBetween(0, world.chanceOneIn(2) ? 20 : lease), () -> {
+        if (context.chanceOneIn(2)) {
+            long availableAt = Math.max(context.now(), Math.max(unavailableUntil, caller.disconnectedUntil));
+            context.scheduleAt(availableAt + context.randomBetween(0, context.chanceOneIn(2) ? 20 : lease), () -> {
                 if (!write(caller, changes).isEmpty()) {
-                    world.count("late writes");
+                    context.count("late writes");
                 }
             });
         }
     }
 
     private <T> T call(Machine caller, Supplier<T> request, Runnable onUndelivered) {
-        if (caller.isDead || world.hasViolation()) {
+        if (caller.isDead || context.hasViolation()) {
             throw new NoResponseException();
         }
         if (callers.contains(caller)) {
-            world.count("overlapping calls of one instance");
+            context.count("overlapping calls of one instance");
         }
         callers.add(caller);
         try {
@@ -93,7 +93,7 @@ final class SimulatedStore {
             }
             T response = request.get();
             if (!transmit(caller)) {
-                world.count("lost responses");
+                context.count("lost responses");
                 throw timeOut(caller);
             }
             return response;
@@ -104,8 +104,10 @@ final class SimulatedStore {
 
     /** Simulates the transmission of one message, and returns whether it arrives. */
     private boolean transmit(Machine caller) {
-        block(caller, Duration.ofNanos(world.randomBetween(100_000, world.chanceOneIn(10) ? 8_000_000 : 1_500_000)));
-        return isReachable(caller) && !(world.now() < caller.flakyUntil && world.chanceOneIn(3));
+        block(
+                caller,
+                Duration.ofNanos(context.randomBetween(100_000, context.chanceOneIn(10) ? 8_000_000 : 1_500_000)));
+        return isReachable(caller) && !(context.now() < caller.flakyUntil && context.chanceOneIn(3));
     }
 
     /**
@@ -113,17 +115,17 @@ final class SimulatedStore {
      * call.
      */
     private NoResponseException timeOut(Machine caller) {
-        if (callers.size() == 1 && world.chanceOneIn(3)) {
-            long timeout = world.randomBetween(0, lease / 4);
-            caller.markFaultyUntil(world.now() + timeout);
+        if (callers.size() == 1 && context.chanceOneIn(3)) {
+            long timeout = context.randomBetween(0, lease / 4);
+            caller.markFaultyUntil(context.now() + timeout);
             block(caller, Duration.ofMillis(timeout));
         }
         return new NoResponseException();
     }
 
     private void block(Machine caller, Duration duration) {
-        world.advance(duration);
-        while (world.now() < caller.pausedUntil) {
+        context.advance(duration);
+        while (context.now() < caller.pausedUntil) {
             // The outer calls on the stack cannot return either
             for (Machine outerCaller : callers) {
                 if (outerCaller.pausedUntil < caller.pausedUntil) {
@@ -131,7 +133,7 @@ final class SimulatedStore {
                     outerCaller.markIsolatedUntil(caller.pausedUntil);
                 }
             }
-            world.advance(Duration.ofMillis(caller.pausedUntil - world.now()));
+            context.advance(Duration.ofMillis(caller.pausedUntil - context.now()));
         }
     }
 

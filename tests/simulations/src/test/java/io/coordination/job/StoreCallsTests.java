@@ -36,7 +36,7 @@ class StoreCallsTests {
 
     @ParameterizedTest(name = "{0} threads")
     @ValueSource(ints = {1, 8})
-    void fiveHundredJobsNeedFewCallsPerRun(int threads) {
+    void manyJobsNeedAtMostFourStoreCallsPerRun(int threads) {
         List<String> jobs = start(500, EVERY_MINUTE, threads);
 
         advance(PERIOD);
@@ -46,7 +46,7 @@ class StoreCallsTests {
     }
 
     @Test
-    void oneJobNeedsFewCallsPerInstance() {
+    void singleJobNeedsAtMostFourCallsPerInstance() {
         start(1, EVERY_MINUTE, 1);
 
         advance(PERIOD);
@@ -99,7 +99,7 @@ class StoreCallsTests {
     private final class Instance {
 
         private final Queue<Runnable> workerRounds = new ArrayDeque<>();
-        private final Queue<Map.Entry<String, Firing>> waiting = new ArrayDeque<>();
+        private final Queue<Map.Entry<String, Firing>> pendingFirings = new ArrayDeque<>();
         private final List<Firing> running = new ArrayList<>();
         private final JobRegistry registry;
         private final int threads;
@@ -116,11 +116,11 @@ class StoreCallsTests {
                     JobSettings.of(Duration.ofSeconds(30)),
                     schedule,
                     Duration.ZERO,
-                    firing -> waiting.add(Map.entry(job, firing)));
+                    firing -> pendingFirings.add(Map.entry(job, firing)));
         }
 
         boolean hasWork() {
-            return !workerRounds.isEmpty() || !waiting.isEmpty() || !running.isEmpty();
+            return !workerRounds.isEmpty() || !pendingFirings.isEmpty() || !running.isEmpty();
         }
 
         /** Each thread finishes its run or claims a job. The worker then runs one round. */
@@ -130,11 +130,11 @@ class StoreCallsTests {
                 Object unused = firing.end(new JobCallResult.Ran(null));
             }
             running.clear();
-            while (freeThreads > 0 && !waiting.isEmpty()) {
-                Map.Entry<String, Firing> call = waiting.remove();
-                if (!call.getValue().endIfAlreadyClaimed()) {
+            while (freeThreads > 0 && !pendingFirings.isEmpty()) {
+                Map.Entry<String, Firing> entry = pendingFirings.remove();
+                if (!entry.getValue().endIfAlreadyClaimed()) {
                     freeThreads--;
-                    claim(call.getKey(), call.getValue());
+                    claim(entry.getKey(), entry.getValue());
                 }
             }
             if (!workerRounds.isEmpty()) {

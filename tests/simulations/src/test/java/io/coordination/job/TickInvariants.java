@@ -23,7 +23,7 @@ final class TickInvariants {
     final WalkJob job;
     final HistoryInvariants history;
 
-    private final SimulationContext world;
+    private final SimulationContext simulation;
     private final long lease;
     private final NavigableMap<Long, List<Attempt>> scheduledAttempts = new TreeMap<>();
     private final Map<Long, List<Attempt>> manualAttempts = new HashMap<>();
@@ -38,11 +38,11 @@ final class TickInvariants {
     private long writtenAt;
     private long occupiedUntil;
 
-    TickInvariants(SimulationContext world, WalkJob job, long lease) {
-        this.world = world;
+    TickInvariants(SimulationContext simulation, WalkJob job, long lease) {
+        this.simulation = simulation;
         this.job = job;
         this.lease = lease;
-        history = new HistoryInvariants(world, job);
+        history = new HistoryInvariants(simulation, job);
     }
 
     private List<Attempt> attemptsOf(JobTick tick) {
@@ -53,19 +53,19 @@ final class TickInvariants {
     // ---- safety
 
     void onWrite(Machine writer, Change change) {
-        world.log(() -> writer.name + " writes " + job.name() + ": "
+        simulation.log(() -> writer.name + " writes " + job.name() + ": "
                 + (change.history() + change.next().state()).replace("\n", " | "));
         JobFormat.parseHistory(change.history()).forEach(run -> onRunRecorded(writer, run));
-        Claim running = JobFormat.state(job.name(), change.next()).running();
+        Claim running = JobFormat.parseState(job.name(), change.next()).running();
         Attempt previous = storedAttempt;
         if (previous != null && !previous.claim.isSameAs(running)) {
-            world.require(running == null, "a claim replaces another claim", previous);
-            world.require(
+            simulation.require(running == null, "a claim replaces another claim", previous);
+            simulation.require(
                     !previous.hasStarted || previous.recordedOutcome != null,
                     "a run is missing from the history",
                     previous);
             history.onClaimRemoved();
-            occupiedUntil = world.now();
+            occupiedUntil = simulation.now();
         }
         storedAttempt = running == null
                 ? null
@@ -73,22 +73,22 @@ final class TickInvariants {
                         .filter(attempt -> attempt.claim.isSameAs(running))
                         .findAny()
                         .orElseGet(() -> onClaim(new Attempt(job.name(), writer, running)));
-        world.require(
+        simulation.require(
                 storedAttempt == null
                         || storedAttempt.equals(previous)
                         || storedAttempt.recordedOutcome == null
                         || storedAttempt.equals(lastRecorded),
                 "a crashed run claims the job again after a later run",
                 job.name());
-        writtenAt = world.now();
+        writtenAt = simulation.now();
         createdAt = Math.min(createdAt, writtenAt);
     }
 
     private Attempt onClaim(Attempt attempt) {
         List<Attempt> earlier = attemptsOf(attempt.claim.tick());
-        world.require(attempt.tick() <= world.now() + TOLERANCE_MILLIS, "a tick runs early", attempt);
+        simulation.require(attempt.tick() <= simulation.now() + TOLERANCE_MILLIS, "a tick runs early", attempt);
         if (attempt.isRetry()) {
-            world.require(
+            simulation.require(
                     earlier.stream().anyMatch(other -> other.recordedOutcome == Outcome.CRASHED),
                     "a tick is repeated without a crash",
                     attempt);
@@ -103,17 +103,17 @@ final class TickInvariants {
     private void checkTime(Attempt attempt) {
         long tick = attempt.tick();
         long since = attempt.machine.startedAt + job.initialDelay() - TOLERANCE_MILLIS;
-        world.require(world.now() >= since, "a tick runs within the initial delay", attempt);
-        world.require(
+        simulation.require(simulation.now() >= since, "a tick runs within the initial delay", attempt);
+        simulation.require(
                 tick >= history.earliestTick() - TOLERANCE_MILLIS,
                 "a tick follows the previous tick too soon",
                 attempt);
         if (job.expected() instanceof ExpectedTicks.FixedTimes fixedTimes) {
-            world.require(fixedTimes.times().contains(tick), "a tick is not in the schedule", attempt);
-            world.require(job.catchUp() > 0 || tick >= since, "a missed tick runs without catchUp", attempt);
+            simulation.require(fixedTimes.times().contains(tick), "a tick is not in the schedule", attempt);
+            simulation.require(job.catchUp() > 0 || tick >= since, "a missed tick runs without catchUp", attempt);
         }
         // The limit applies to each schedule
-        world.require(
+        simulation.require(
                 job.schedules().size() > 1
                         || job.expected()
                                         .ticksBetween(tick, attempt.claimedAt())
@@ -122,7 +122,7 @@ final class TickInvariants {
                 "more ticks are caught up than catchUp allows",
                 attempt);
         if (attempt.claim.tick().cause() == JobTick.Cause.CATCH_UP) {
-            world.count("caught-up ticks");
+            simulation.count("caught-up ticks");
         }
     }
 
@@ -134,19 +134,19 @@ final class TickInvariants {
                 .orElse(null);
         lastRecorded = attempt;
         if (attempt == null) {
-            world.require(false, "the history has a run without a claim", run);
+            simulation.require(false, "the history has a run without a claim", run);
         } else if (attempt.machine.equals(writer)) {
-            history.recordedEnd(attempt, run);
+            history.onEndRecorded(attempt, run);
         } else {
-            world.require(
-                    world.now() - writtenAt >= lease - TOLERANCE_MILLIS,
+            simulation.require(
+                    simulation.now() - writtenAt >= lease - TOLERANCE_MILLIS,
                     "a crash is recorded within the lease",
                     attempt);
-            world.require(
+            simulation.require(
                     !attempt.isConfirmed || attempt.machine.isolatedUntil >= writtenAt,
                     "a healthy instance is considered crashed",
                     attempt);
-            world.count(attempt.machine.isDead ? "crashes" : "false suspicions");
+            simulation.count(attempt.machine.isDead ? "crashes" : "false suspicions");
             history.onCrashSuspected(attempt, run);
         }
     }
@@ -156,27 +156,28 @@ final class TickInvariants {
     Attempt onClaimConfirmed(Machine machine, JobTick tick) {
         Attempt attempt = lastClaims.remove(machine);
         if (attempt == null || !attempt.claim.tick().equals(tick)) {
-            world.require(false, "a run begins without a claim", job.name() + " " + tick + " on " + machine.name);
+            simulation.require(false, "a run begins without a claim", job.name() + " " + tick + " on " + machine.name);
             return null;
         }
         attempt.isConfirmed = true;
         removeEndedRuns();
         activeAttempts.forEach(other ->
-                world.require(isExplainedByCrash(attempt, other), "two runs overlap", List.of(other, attempt)));
+                simulation.require(isExplainedByCrash(attempt, other), "two runs overlap", List.of(other, attempt)));
         activeAttempts.add(attempt);
         return attempt;
     }
 
     void onStart(Attempt attempt) {
-        world.log(() -> attempt + " starts");
+        simulation.log(() -> attempt + " starts");
         List<Attempt> earlier = attemptsOf(attempt.claim.tick()).stream()
                 .filter(other -> other.hasStarted)
                 .toList();
         attempt.hasStarted = true;
         earlier.forEach(other ->
-                world.require(isExplainedByCrash(attempt, other), "a tick runs twice", List.of(other, attempt)));
-        world.require(earlier.size() <= job.retries(), "a tick runs more often than retriesAfterCrash allows", attempt);
-        world.count(!earlier.isEmpty() ? "repeats" : attempt.isManual() ? "manual runs" : "runs");
+                simulation.require(isExplainedByCrash(attempt, other), "a tick runs twice", List.of(other, attempt)));
+        simulation.require(
+                earlier.size() <= job.retries(), "a tick runs more often than retriesAfterCrash allows", attempt);
+        simulation.count(!earlier.isEmpty() ? "repeats" : attempt.isManual() ? "manual runs" : "runs");
     }
 
     /** Whether a crash explains the two attempts. Each crash was already checked when it was recorded. */
@@ -189,7 +190,7 @@ final class TickInvariants {
     private void removeEndedRuns() {
         for (Attempt attempt : activeAttempts) {
             occupiedUntil =
-                    Math.max(occupiedUntil, attempt.machine.isDead ? 0 : Math.min(attempt.endedAt, world.now()));
+                    Math.max(occupiedUntil, attempt.machine.isDead ? 0 : Math.min(attempt.endedAt, simulation.now()));
         }
         activeAttempts.removeIf(attempt -> !attempt.isRunning());
     }
@@ -204,8 +205,8 @@ final class TickInvariants {
      */
     void requireClaimSince(long time, Machine healthyMachine) {
         removeEndedRuns();
-        world.count("on-time ticks");
-        world.require(
+        simulation.count("on-time ticks");
+        simulation.require(
                 storedAttempt != null || occupiedUntil >= time - TOLERANCE_MILLIS,
                 "a tick is missed although an instance and the store are available",
                 job.name() + " on " + healthyMachine.name);
@@ -216,7 +217,7 @@ final class TickInvariants {
      * time.
      */
     void requireAllTicksUntil(long time) {
-        world.require(
+        simulation.require(
                 storedAttempt == null || storedAttempt.claimedAt() > time, "a claim stays in the store", job.name());
         if (!job.hasRetriesAndCatchUp()) {
             return;
@@ -231,8 +232,8 @@ final class TickInvariants {
         for (long tick : job.expected().ticksBetween(first, time)) {
             List<Attempt> attempts = scheduledAttempts.getOrDefault(tick, List.of());
             if (attempts.stream().noneMatch(Attempt::isComplete)) {
-                world.count("ticks that have used up their retries");
-                world.require(
+                simulation.count("ticks that have used up their retries");
+                simulation.require(
                         attempts.stream()
                                         .filter(candidate -> candidate.wasConsideredCrashed)
                                         .count()

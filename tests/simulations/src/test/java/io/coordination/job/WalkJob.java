@@ -65,7 +65,7 @@ record WalkJob(
                 0);
     }
 
-    WalkJob with(int retriesAfterCrash, int catchUpTicks) {
+    WalkJob withRetrySettings(int retriesAfterCrash, int catchUpTicks) {
         return new WalkJob(
                 name + "/" + retriesAfterCrash + "/" + catchUpTicks,
                 schedules,
@@ -77,7 +77,7 @@ record WalkJob(
 
     /** Uses the maximum catchUp, which covers the longest outage of any walk. */
     WalkJob withRetriesAndCatchUp(int retriesAfterCrash) {
-        return with(retriesAfterCrash, JobSettings.MAXIMUM_CATCH_UP);
+        return withRetrySettings(retriesAfterCrash, JobSettings.MAXIMUM_CATCH_UP);
     }
 
     boolean hasRetriesAndCatchUp() {

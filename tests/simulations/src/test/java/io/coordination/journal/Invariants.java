@@ -79,11 +79,11 @@ final class Invariants {
                     "a repeated rollback may undo a later call",
                     step);
             step.isLateEffectKept |=
-                    !intent.hasRollback() && stepsBegunIn(attempt).stream().anyMatch(this::isCalledAgain);
+                    !intent.hasRollback() && stepsBegunIn(attempt).stream().anyMatch(this::hasOtherCallWithSameId);
         }
     }
 
-    private boolean isCalledAgain(WalkStep step) {
+    private boolean hasOtherCallWithSameId(WalkStep step) {
         return step.operationId != null
                 && steps.values().stream()
                         .anyMatch(other -> other != step && step.operationId.equals(other.operationId));

@@ -209,7 +209,7 @@ final class JournalWalk {
      * Makes the database execute a statement after its client has given up. The delay is always shorter than the
      * retention.
      */
-    void runLate(Runnable action) {
+    void runDelayed(Runnable action) {
         pendingCalls++;
         scheduler.start(scheduler.globalGroup, randomUpTo(random.nextBoolean() ? LEASE / 10 : 2 * LEASE), () -> {
             pendingCalls--;

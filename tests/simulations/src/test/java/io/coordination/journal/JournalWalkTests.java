@@ -90,7 +90,7 @@ class JournalWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.coordination.journal.JournalMutations#all")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(1_000, seed -> new JournalWalk(seed, new TreeMap<>(), null).run());
     }
 }

@@ -89,10 +89,10 @@ final class SimulatedApplication {
         String id = kind != Kind.PLAIN && random.nextInt(3) == 0
                 ? (outer == null ? "order-" : "item-") + kind + "-" + random.nextInt(3)
                 : null;
-        RollbackDefect flaw = random.nextInt(40) == 0
+        RollbackDefect defect = random.nextInt(40) == 0
                 ? RollbackDefect.FAILS
                 : random.nextInt(150) == 0 ? RollbackDefect.KILLS : RollbackDefect.NONE;
-        WalkStep step = invariants.add(name -> new WalkStep(name, instance, outer, kind, id, flaw));
+        WalkStep step = invariants.add(name -> new WalkStep(name, instance, outer, kind, id, defect));
         step.usesAttemptId = kind != Kind.DURABLE || random.nextBoolean();
         step.isLocked = outer == null ? !walk.hasOnlyKillsAndOutages && random.nextInt(4) == 0 : outer.isLocked;
         return step;
@@ -145,18 +145,18 @@ final class SimulatedApplication {
             invariants.onBegin(step, step.usesAttemptId ? context.attemptId() : step.writtenId);
         }
         Callable<String> work = () -> {
-            work(step);
+            performWork(step);
             instance.durableOperations.succeedWithTransaction(step.name);
             return step.name;
         };
         if (instance.transaction.get() == null && random.nextInt(3) == 0) {
             return new SimulatedTransaction(walk, instance, true).run(work, () -> invariants.onCommit(step));
         }
-        work(step);
+        performWork(step);
         return step.name;
     }
 
-    private void work(WalkStep step) throws InterruptedException {
+    private void performWork(WalkStep step) throws InterruptedException {
         applyRemoteEffect(step);
         int maxNested = step.outer == null ? 3 : step.outer.outer == null && random.nextInt(4) == 0 ? 2 : 0;
         for (int remaining = random.nextInt(maxNested + 1); remaining > 0; remaining--) {

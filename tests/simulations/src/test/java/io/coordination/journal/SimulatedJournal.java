@@ -78,7 +78,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
             }
             default -> {
                 walk.count("late calls");
-                walk.runLate(statement);
+                walk.runDelayed(statement);
             }
         }
     }

@@ -58,9 +58,9 @@ final class SimulatedTransaction implements Journal.Transaction {
             if (outcome == Commit.UNANSWERED) {
                 walk.count("unknown commits");
                 // Delay the rollback so that a delayed commit usually arrives first
-                walk.runLate(() -> walk.runLate(this::rollBack));
+                walk.runDelayed(() -> walk.runDelayed(this::rollBack));
             } else if (instance.isDisconnected()) {
-                walk.runLate(this::rollBack);
+                walk.runDelayed(this::rollBack);
             } else {
                 rollBack();
             }

@@ -29,7 +29,7 @@ final class VirtualTimeScheduler {
     /** An event that either starts a task or wakes a sleeping one. */
     private record Event(
             long at,
-            long number,
+            long sequence,
             Group group,
             @Nullable Runnable task,
             @Nullable Semaphore wakeUpSignal) {}
@@ -38,7 +38,7 @@ final class VirtualTimeScheduler {
     final Group globalGroup = new Group();
 
     private final PriorityQueue<Event> eventQueue =
-            new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
+            new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::sequence));
     private final CompletableFuture<Boolean> done = new CompletableFuture<>();
     private long now = 1;
     private long eventCount;
@@ -58,7 +58,7 @@ final class VirtualTimeScheduler {
     void sleep(Group group, long nanos) {
         Semaphore wakeUpSignal = new Semaphore(0);
         eventQueue.add(new Event(now + Math.max(0, nanos), eventCount++, group, null, wakeUpSignal));
-        Event next = next();
+        Event next = pollNextEvent();
         if (next.wakeUpSignal() == null) {
             THREADS.execute(() -> runEventsFrom(next));
         } else {
@@ -69,7 +69,7 @@ final class VirtualTimeScheduler {
 
     /** Runs all tasks and returns when none is left. */
     void run() {
-        THREADS.execute(() -> runEventsFrom(next()));
+        THREADS.execute(() -> runEventsFrom(pollNextEvent()));
         try {
             boolean unused = done.get(Duration.ofMinutes(1).toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException failure) {
@@ -80,7 +80,7 @@ final class VirtualTimeScheduler {
     }
 
     private void runEventsFrom(@Nullable Event first) {
-        for (Event event = first; event != null; event = next()) {
+        for (Event event = first; event != null; event = pollNextEvent()) {
             if (event.wakeUpSignal() != null) {
                 event.wakeUpSignal().release();
                 return;
@@ -97,7 +97,7 @@ final class VirtualTimeScheduler {
         done.complete(true);
     }
 
-    private @Nullable Event next() {
+    private @Nullable Event pollNextEvent() {
         for (Event event = eventQueue.poll(); event != null; event = eventQueue.poll()) {
             Group group = event.group();
             if (!group.isDead && group.pausedUntil > event.at()) {

@@ -52,7 +52,7 @@ final class BatchWalk {
     private final List<Runnable> pendingActions = new ArrayList<>();
 
     private long tick = 1_000;
-    private boolean areFaultsDisabled;
+    private boolean faultsDisabled;
 
     BatchWalk(long seed, Map<String, Integer> eventCounts) {
         this.random = new Random(seed);
@@ -68,7 +68,7 @@ final class BatchWalk {
             if (roll < 12) {
                 instance.requestLock(seat);
             } else if (roll < 20) {
-                instance.close(seat);
+                instance.releaseLock(seat);
             } else if (roll < 40) {
                 instance.send();
             } else if (roll < 80) {
@@ -81,14 +81,14 @@ final class BatchWalk {
     }
 
     private void runWithoutFaults() {
-        areFaultsDisabled = true;
+        faultsDisabled = true;
         for (int round = 0; round < 400 && !instances.stream().allMatch(Instance::isIdle); round++) {
             instances.forEach(Instance::send);
             while (!pendingActions.isEmpty()) {
                 deliver();
                 instances.forEach(Instance::send);
             }
-            instances.forEach(instance -> SEATS.forEach(instance::close));
+            instances.forEach(instance -> SEATS.forEach(instance::releaseLock));
             advance(1);
         }
         require(instances.stream().allMatch(Instance::isIdle), "calls are still pending after the faults have stopped");
@@ -108,7 +108,7 @@ final class BatchWalk {
     }
 
     private boolean shouldFail(int oneIn) {
-        return !areFaultsDisabled && random.nextInt(oneIn) == 0;
+        return !faultsDisabled && random.nextInt(oneIn) == 0;
     }
 
     private Moment now() {
@@ -166,7 +166,7 @@ final class BatchWalk {
             }
         }
 
-        void close(Resource seat) {
+        void releaseLock(Resource seat) {
             Grant grant = held.remove(seat);
             if (grant != null) {
                 locks.get(seat).onReleased(grant, now());
@@ -215,30 +215,31 @@ final class BatchWalk {
                 }
             }
             if (batch.kind() == Kind.ACQUIRE) {
-                long overdue = now().nanos() - OPTIONS.lease().toNanos() / 12;
+                long overdueThreshold = now().nanos() - OPTIONS.lease().toNanos() / 12;
                 require(
-                        unsentRenewals.values().stream().allMatch(since -> since > overdue),
+                        unsentRenewals.values().stream().allMatch(since -> since > overdueThreshold),
                         "a new lock is sent before an overdue renewal");
             }
         }
 
         private void execute(Batch batch) {
             boolean isLost = shouldFail(15);
-            Map<StoreCall, Object> answers = new LinkedHashMap<>();
+            Map<StoreCall, Object> responses = new LinkedHashMap<>();
             for (StoreCall call : batch.calls()) {
                 boolean failsAlone = shouldFail(12);
-                Object answer = (isLost || failsAlone) && random.nextBoolean() ? failure : executeInStore(call);
-                answers.put(call, isLost || failsAlone ? StoreCall.createUnknownAnswer(call.kind, failure) : answer);
+                Object response = (isLost || failsAlone) && random.nextBoolean() ? failure : executeInStore(call);
+                responses.put(
+                        call, isLost || failsAlone ? StoreCall.createUnknownAnswer(call.kind, failure) : response);
                 count(isLost ? "failed with their batch" : failsAlone ? "failed alone" : "succeeded");
             }
             pendingActions.add(() -> {
                 batches.remove(batch);
                 queue.onBatchReturned(batch);
-                answers.forEach((call, answer) -> {
+                responses.forEach((call, response) -> {
                     if (shouldFail(8)) {
-                        pendingActions.add(() -> onAnswer(call, answer));
+                        pendingActions.add(() -> onResponse(call, response));
                     } else {
-                        onAnswer(call, answer);
+                        onResponse(call, response);
                     }
                 });
             });
@@ -256,17 +257,17 @@ final class BatchWalk {
             };
         }
 
-        private void onAnswer(StoreCall call, Object answer) {
+        private void onResponse(StoreCall call, Object response) {
             if (call.kind != Kind.RENEW) {
                 inFlight.remove(call.resource);
-            } else if (!(answer instanceof RenewAnswer.Unknown)) {
+            } else if (!(response instanceof RenewAnswer.Unknown)) {
                 unsentRenewals.remove(call.ticket);
             }
             boolean isLate = call.latestCaller().isAnswered;
             List<Reply> replies = new ArrayList<>();
-            queue.onResponse(call, answer, replies);
+            queue.onResponse(call, response, replies);
             sendReplies(replies);
-            if (answer instanceof RenewAnswer.Renewed renewed) {
+            if (response instanceof RenewAnswer.Renewed renewed) {
                 count(isLate ? "late renewals" : "renewals");
                 Grant grant = locks.get(call.resource).held();
                 require(
@@ -274,7 +275,7 @@ final class BatchWalk {
                                 || !grant.tenure.ticket.equals(call.ticket)
                                 || grant.tenure.isRenewedAfter(justBefore(renewed.countsFrom())),
                         "a successful renewal does not count");
-            } else if (answer instanceof AcquireAnswer.Granted) {
+            } else if (response instanceof AcquireAnswer.Granted) {
                 count(isLate ? "late grants" : "grants");
                 require(!replies.isEmpty(), "a grant is withheld from the manager");
             }
@@ -295,8 +296,8 @@ final class BatchWalk {
                     LeaseRequest request = acquire.request();
                     submit(StoreCall.acquire(
                             request,
-                            expectSingleReply(answer ->
-                                    locks.get(request.resource()).onAcquireResponse(request, answer, now()))));
+                            expectSingleReply(response ->
+                                    locks.get(request.resource()).onAcquireResponse(request, response, now()))));
                 } else if (effect instanceof Effect.Renew renew) {
                     LeaseRequest request = renew.request();
                     count(
@@ -305,23 +306,23 @@ final class BatchWalk {
                                     : "repeated renewals");
                     submit(StoreCall.renew(
                             request,
-                            expectSingleReply(
-                                    answer -> locks.get(request.resource()).onRenewResponse(request, answer, now()))));
+                            expectSingleReply(response ->
+                                    locks.get(request.resource()).onRenewResponse(request, response, now()))));
                 } else if (effect instanceof Effect.Release release) {
                     submit(StoreCall.release(
                             release.resource(),
                             release.ticket(),
-                            expectSingleReply(answer -> onReleaseAnswer(release, answer))));
+                            expectSingleReply(response -> onReleaseResponse(release, response))));
                 } else if (effect instanceof Effect.DeliverGrant delivery) {
                     onGranted(delivery.grant());
                 }
             }
         }
 
-        private void onReleaseAnswer(Effect.Release release, ReleaseAnswer answer) {
+        private void onReleaseResponse(Effect.Release release, ReleaseAnswer response) {
             ResourceLock lock = locks.get(release.resource());
             Set<Effect> before = Set.copyOf(effects);
-            lock.onReleaseResponse(release.ticket(), answer, now());
+            lock.onReleaseResponse(release.ticket(), response, now());
             if (effects.stream()
                     .anyMatch(effect -> !before.contains(effect)
                             && effect instanceof Effect.Confirm confirm
@@ -336,12 +337,12 @@ final class BatchWalk {
         private <A> Consumer<A> expectSingleReply(Consumer<A> reply) {
             Object caller = new Object();
             pendingCallerDeadlines.put(caller, now().nanos() + LIMITS.timeout().toNanos());
-            return answer -> {
-                boolean mayBeLate = answer instanceof AcquireAnswer.Granted
-                        || answer instanceof RenewAnswer.Renewed
-                        || answer instanceof RenewAnswer.NotHeld;
+            return response -> {
+                boolean mayBeLate = response instanceof AcquireAnswer.Granted
+                        || response instanceof RenewAnswer.Renewed
+                        || response instanceof RenewAnswer.NotHeld;
                 require(pendingCallerDeadlines.remove(caller) != null || mayBeLate, "a caller is answered twice");
-                reply.accept(answer);
+                reply.accept(response);
             };
         }
 

@@ -23,7 +23,7 @@ class BatchWalkTests {
     private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
 
     @Test
-    void noInterleavingViolatesRules() {
+    void invariantsHoldForAllSeeds() {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = 0; seed < SEEDS; seed++) {
             assertThatCode(new BatchWalk(seed, counts)::run).as("seed %d", seed).doesNotThrowAnyException();
@@ -47,7 +47,7 @@ class BatchWalkTests {
     @Tag("mutations")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(SEEDS, seed -> new BatchWalk(seed, new TreeMap<>()).run());
     }
 

@@ -74,6 +74,6 @@ public final class ConcurrencyCheck {
                         || name.startsWith("ch.qos.logback.")
                         || name.startsWith("java.time.")
                         || IGNORED_CLASSES.stream()
-                                .anyMatch(value -> value.getName().equals(name)));
+                                .anyMatch(ignoredClass -> ignoredClass.getName().equals(name)));
     }
 }

@@ -36,7 +36,7 @@ class ConfirmedReleaseTests {
     }
 
     @Test
-    void unresponsiveStorePreservesResultAndInterrupt() throws InterruptedException {
+    void unansweredReleaseKeepsResultAndInterruptStatus() throws InterruptedException {
         store.onRelease(Fault.SILENT);
         CompletableFuture<String> asyncResult = locks.callAsync(
                 Resource.named("other"), LockOptions.defaults(), lease -> CompletableFuture.completedFuture("sent"));
@@ -52,7 +52,7 @@ class ConfirmedReleaseTests {
     }
 
     @Test
-    void closedLeaseCanBeAwaitedLater() throws InterruptedException {
+    void releaseCanBeAwaitedAfterClose() throws InterruptedException {
         Lease lease = locks.acquire(SEAT);
         store.onRelease(Fault.REQUEST_LOST);
         lease.close();
@@ -71,9 +71,15 @@ class ConfirmedReleaseTests {
         CompletableFuture<Lease> waiter =
                 locks.acquireAsync(SEAT, LockOptions.defaults().withMinimumHold(Duration.ofMinutes(1)));
 
-        assertThat(first.reenter().closeAsync()).as("another handle is still open").isCompletedWithValue(true);
-        assertThat(first.closeAsync()).as("the lock is handed to a local waiter").isCompletedWithValue(true);
-        assertThat(waiter.join().closeAsync()).as("a minimum hold keeps the lock").isCompletedWithValue(true);
+        assertThat(first.reenter().closeAsync())
+                .as("another handle is still open")
+                .isCompletedWithValue(true);
+        assertThat(first.closeAsync())
+                .as("the lock is handed to a local waiter")
+                .isCompletedWithValue(true);
+        assertThat(waiter.join().closeAsync())
+                .as("a minimum hold keeps the lock")
+                .isCompletedWithValue(true);
         assertThat(store.releases()).isZero();
     }
 }

@@ -128,7 +128,7 @@ class DeadlockTests {
     }
 
     @Test
-    void frameOnAnotherThreadMakesThatThreadHolder() throws Exception {
+    void threadThatEntersLeaseBecomesHolder() throws Exception {
         Lease sharedLease = locks.acquireAsync(A, OPTIONS).join();
         Object outcome = locks.call(B, OPTIONS, held -> {
             CallerThread other = startBlockedCaller("other", () -> {
@@ -145,7 +145,7 @@ class DeadlockTests {
     }
 
     @Test
-    void cycleWithoutFramesIsBrokenAfterLongWait() throws Exception {
+    void cycleOfUnenteredLeasesIsBrokenAfterLongWait() throws Exception {
         CompletableFuture<Void> bothAcquired = new CompletableFuture<>();
         CallerThread first = startBlockedCaller("first", () -> acquireBothWithoutFrame(A, bothAcquired, B));
         CallerThread second = startBlockedCaller("second", () -> acquireBothWithoutFrame(B, bothAcquired, A));
@@ -164,7 +164,7 @@ class DeadlockTests {
     }
 
     @Test
-    void threadMayWaitForOwnHandleClosedByAnotherThread() throws Exception {
+    void threadMayWaitForOwnLeaseThatAnotherThreadCloses() throws Exception {
         CompletableFuture<Lease> sharedLease = new CompletableFuture<>();
         CallerThread caller = startBlockedCaller("caller", () -> {
             sharedLease.complete(locks.acquire(A));
@@ -179,7 +179,7 @@ class DeadlockTests {
 
     /** An annotated method that returns a stage leaves its lease in this state. */
     @Test
-    void leaseOutlivingItsFrameIsNotHeldByThread() throws Exception {
+    void leaseIsNotHeldByThreadAfterItsFrameCloses() throws Exception {
         Lease blocker = locks.acquireAsync(account(2), OPTIONS).join();
         assertNoDeadlock(lease -> {
             try (LeaseFrame frame = lease.enter()) {
@@ -198,7 +198,7 @@ class DeadlockTests {
     }
 
     @Test
-    void frameWithClosedHandleDoesNotHoldLease() throws Exception {
+    void closedLeaseIsNotHeldDespiteOpenFrame() throws Exception {
         assertNoDeadlock(lease -> {
             Lease inner = lease.reenter();
             try (LeaseFrame frame = inner.enter()) {

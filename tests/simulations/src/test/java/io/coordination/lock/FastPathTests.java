@@ -64,7 +64,7 @@ class FastPathTests {
     }
 
     @Test
-    void isUnavailableForManagerWithDifferentClocks() {
+    void fastPathIsUnavailableWithDifferentTimeSource() {
         assertThat(store.fastPath(new VirtualTime())).isNull();
     }
 }

@@ -40,7 +40,7 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
     static Stream<Named<Step>> steps() {
         return Stream.of(
                 Named.of("acquire", (lock, grant, now) -> lock.acquire(OPTIONS, HOLDER, now)),
-                Named.of("giveUp", (lock, grant, now) -> lock.giveUp(unknownWaiter(grant, now), now)),
+                Named.of("giveUp", (lock, grant, now) -> lock.cancelWait(unknownWaiter(grant, now), now)),
                 Named.of(
                         "answered",
                         (lock, grant, now) -> lock.onAcquireResponse(
@@ -112,16 +112,16 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
     void unusedGrantHasNoMinimumHold() {
         Grant grant = acquireGrant(OPTIONS.withMinimumHold(LEASE), false);
 
-        lock.giveUp(grant.waiter, now());
+        lock.cancelWait(grant.waiter, now());
 
         assertThat(lock.held()).isNull();
     }
 
     @ParameterizedTest
     @CsvSource({"10, 0", "1, 10"})
-    void longHoldIsReportedOnceAndEndsAtItsLimit(int maximum, int minimum) {
-        LockOptions options = OPTIONS.withMinimumHold(Duration.ofSeconds(minimum))
-                .withMaximumHold(Duration.ofSeconds(maximum))
+    void longHoldIsReportedOnceAndEndsAtItsLimit(int maximumHoldSeconds, int minimumHoldSeconds) {
+        LockOptions options = OPTIONS.withMinimumHold(Duration.ofSeconds(minimumHoldSeconds))
+                .withMaximumHold(Duration.ofSeconds(maximumHoldSeconds))
                 .withRenew(false);
         Grant grant = acquireGrant(options, false);
         long start = now().nanos();
@@ -197,7 +197,7 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
     void renewalsAreJitteredAroundOneThirdOfLease() {
         Set<Long> delays = new HashSet<>();
         for (int i = 0; i < 100; i++) {
-            Tenure tenure = tenure(1_700_000_000_000_000L + i, false);
+            Tenure tenure = createTenure(1_700_000_000_000_000L + i, false);
             delays.add(tenure.renewalDue() - now().nanos());
             Moment later = later(Duration.ofSeconds(10));
             tenure.onRenewed(new RenewAnswer.Renewed(later, false), later);
@@ -210,15 +210,15 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
     }
 
     @Test
-    void handoverStopsAfterOthersHaveWaited20Millis() {
-        Tenure tenure = tenure(1, true);
+    void handoverStopsAfterOtherInstancesWaited20Millis() {
+        Tenure tenure = createTenure(1, true);
         Waiter next = lock.acquire(OPTIONS, HOLDER, now());
         assertThat(tenure.canHandOverTo(next, later(Duration.ofMillis(19)))).isTrue();
         assertThat(tenure.canHandOverTo(next, later(Duration.ofMillis(20)))).isFalse();
     }
 
     @Test
-    void closedGrantOpensNoNewHandle() {
+    void closedGrantCannotOpenNewHandle() {
         Grant grant = acquireGrant(OPTIONS, false);
         assertThat(grant.openHandle()).isTrue();
         assertThat(grant.closeHandle()).isFalse();
@@ -229,7 +229,7 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
                 .isFalse();
     }
 
-    private Tenure tenure(long micros, boolean othersMayWait) {
+    private Tenure createTenure(long micros, boolean othersMayWait) {
         Ticket ticket = new Ticket(micros, HOLDER.process());
         Tenure tenure = new Tenure(ticket, LEASE, 1, now());
         tenure.recordContention(othersMayWait, now());

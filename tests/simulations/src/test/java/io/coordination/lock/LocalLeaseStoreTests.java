@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class LocalLeaseStoreTests {
 
     private static final Duration LEASE = Duration.ofSeconds(2);
-    private static final Duration RESERVATION = Duration.ofNanos(LocalRecord.RESERVATION_TIMEOUT);
+    private static final Duration RESERVATION = Duration.ofNanos(LocalRecord.RESERVATION_TIMEOUT_NANOS);
     private static final Resource SEAT = Resource.named("seat");
 
     private static final Ticket HOLDER = new Ticket(1, new ProcessId("a", 1));
@@ -96,7 +96,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void othersMayWaitIgnoresWaitersOfSameProcess() {
+    void waitersOfSameProcessAreNotReportedAsContention() {
         assertThat(othersMayWait(acquire(HOLDER))).isFalse();
         acquire(new Ticket(7, HOLDER.owner()));
         assertThat(othersMayWait(acquire(HOLDER))).isFalse();
@@ -158,7 +158,6 @@ class LocalLeaseStoreTests {
 
         assertThat(store.size()).isEqualTo(1);
     }
-
 
     private AcquireAnswer acquire(Ticket ticket) {
         return acquire(SEAT, ticket);

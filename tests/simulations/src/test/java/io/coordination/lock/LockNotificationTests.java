@@ -87,7 +87,7 @@ class LockNotificationTests {
     }
 
     @Test
-    void riskAndLossAreObservedAndLogged() throws InterruptedException {
+    void atRiskAndLostLeasesAreObservedAndLogged() throws InterruptedException {
         store.onRenew(Fault.REQUEST_LOST);
         Lease lease = locks.acquire(SEAT, OPTIONS);
         time.advance(LEASE);

@@ -78,7 +78,7 @@ class LockWalkTests {
     @Tag("mutations")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(SEEDS, seed -> new Walk(seed, new TreeMap<>(), false).run());
     }
 

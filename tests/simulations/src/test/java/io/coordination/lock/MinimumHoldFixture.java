@@ -21,14 +21,14 @@ class MinimumHoldFixture {
 
     final VirtualTime time = new VirtualTime();
     final LocalLeaseStore store = new LocalLeaseStore(time);
-    final FaultyStore connection = new FaultyStore(store);
-    final DistributedLockManager local = builder("here", connection).build();
+    final FaultyStore faultyStore = new FaultyStore(store);
+    final DistributedLockManager local = builder("here", faultyStore).build();
     final DistributedLockManager remote = builder("there", store).build();
 
-    final LockManagerBuilder builder(String nodeId, LeaseStore leases) {
+    final LockManagerBuilder builder(String nodeId, LeaseStore leaseStore) {
         return new LockManagerBuilder()
                 .nodeId(nodeId)
-                .store(leases)
+                .store(leaseStore)
                 .wakeUps(store)
                 .timeSource(time)
                 .scheduler(time)
@@ -40,9 +40,9 @@ class MinimumHoldFixture {
     }
 
     final void setConnectionFault(Fault fault) {
-        connection.onAcquire(fault);
-        connection.onRenew(fault);
-        connection.onRelease(fault);
+        faultyStore.onAcquire(fault);
+        faultyStore.onRenew(fault);
+        faultyStore.onRelease(fault);
     }
 
     /** Disconnects the first instance, and lets its ordinary leases expire. */

@@ -20,7 +20,7 @@ class MinimumHoldMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation, Consumer<MinimumHoldTests> witness) {
+    void mutationIsDetected(Mutation mutation, Consumer<MinimumHoldTests> witness) {
         mutation.assertDetectedWithin(1, seed -> witness.accept(new MinimumHoldTests()));
     }
 
@@ -75,7 +75,7 @@ class MinimumHoldMutationTests {
                 mutation(
                         "a longer hold is not written",
                         Mutant.of(StoredHold.class, "end != until", "until == 0"),
-                        MinimumHoldTests::holdForExtendsStoredHold,
+                        MinimumHoldTests::holdForExtendsStoredMinimumHold,
                         "extended"),
                 mutation(
                         "an extended lease is handed over",

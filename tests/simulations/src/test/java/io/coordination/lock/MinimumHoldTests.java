@@ -34,7 +34,7 @@ class MinimumHoldTests extends MinimumHoldFixture {
 
         time.advance(MINIMUM_HOLD.minusMinutes(10));
 
-        assertThat(connection.renewals()).isOne();
+        assertThat(faultyStore.renewals()).isOne();
         assertThat(next).isNotDone();
         assertThat(local.status(JOB).map(LockStatus::held)).hasValueSatisfying(held -> {
             assertThat(held.state()).isEqualTo(LeaseState.RELEASED);
@@ -54,24 +54,24 @@ class MinimumHoldTests extends MinimumHoldFixture {
         time.advance(Duration.ofSeconds(1));
 
         assertThat(isFree()).isTrue();
-        assertThat(connection.renewals()).isZero();
+        assertThat(faultyStore.renewals()).isZero();
     }
 
     @Test
-    void reentryCostsNoCall() throws InterruptedException {
+    void reentryNeedsNoStoreCall() throws InterruptedException {
         local.run(JOB, WITH_MINIMUM_HOLD, outer -> local.run(JOB, WITH_MINIMUM_HOLD, inner -> {}));
 
-        assertThat(connection.renewals()).isOne();
+        assertThat(faultyStore.renewals()).isOne();
     }
 
     @Test
     void failedWriteIsReportedAndRetried() {
-        connection.onRenew(Fault.REQUEST_LOST);
+        faultyStore.onRenew(Fault.REQUEST_LOST);
         Lease lease = acquire(WITH_MINIMUM_HOLD);
         assertThat(lease.state()).isEqualTo(LeaseState.HELD);
         assertThat(lease.closeAndWait()).as("unconfirmed").isFalse();
 
-        connection.onRenew(Fault.NONE);
+        faultyStore.onRenew(Fault.NONE);
         time.advance(Duration.ofSeconds(3));
         crash();
 
@@ -81,7 +81,7 @@ class MinimumHoldTests extends MinimumHoldFixture {
 
     @Test
     void holdIsUnconfirmedIfStoreDoesNotRespond() {
-        connection.onRenew(Fault.SILENT);
+        faultyStore.onRenew(Fault.SILENT);
 
         assertThat(acquire(WITH_MINIMUM_HOLD).closeAndWait()).as("unconfirmed").isFalse();
     }
@@ -89,7 +89,7 @@ class MinimumHoldTests extends MinimumHoldFixture {
     @Test
     void grantRejectedByGuardHasNoHold() {
         DistributedLockManager guarded =
-                builder("guarded", connection).guard(new RejectingGuard()).build();
+                builder("guarded", faultyStore).guard(new RejectingGuard()).build();
 
         assertThat(guarded.acquireAsync(JOB, WITH_MINIMUM_HOLD)).isCompletedExceptionally();
         assertThat(isFree()).as("no work was done").isTrue();
@@ -100,7 +100,7 @@ class MinimumHoldTests extends MinimumHoldFixture {
     @Test
     void expiredLeaseIsNotReleased() {
         Lease lease = acquire(WITH_MINIMUM_HOLD);
-        connection.onRenew(Fault.REQUEST_LOST);
+        faultyStore.onRenew(Fault.REQUEST_LOST);
 
         time.advance(LEASE);
         assertThat(lease.state()).as("the holder relies on its lease only").isEqualTo(LeaseState.LOST);
@@ -128,7 +128,7 @@ class MinimumHoldTests extends MinimumHoldFixture {
     }
 
     @Test
-    void holdForExtendsStoredHold() {
+    void holdForExtendsStoredMinimumHold() {
         Lease lease = acquire(WITH_MINIMUM_HOLD);
         lease.holdFor(MINIMUM_HOLD.multipliedBy(2), MINIMUM_HOLD);
         crash();
@@ -158,7 +158,7 @@ class MinimumHoldTests extends MinimumHoldFixture {
 
         first.close();
         assertThat(next).isCompleted();
-        assertThat(connection.acquisitions()).isOne();
+        assertThat(faultyStore.acquisitions()).isOne();
         crash();
 
         assertThat(isFree()).isFalse();
@@ -223,12 +223,12 @@ class MinimumHoldTests extends MinimumHoldFixture {
     @Test
     void shutdownWaitsOnlyForUnconfirmedHold() {
         acquire(WITH_MINIMUM_HOLD).close();
-        connection.onRenew(Fault.REQUEST_LOST);
+        faultyStore.onRenew(Fault.REQUEST_LOST);
         local.acquireAsync(REPORT, WITH_MINIMUM_HOLD).join().close();
 
         CompletableFuture<?> idle = local.shutDown();
         assertThat(idle).as("waits for the hold").isNotDone();
-        connection.onRenew(Fault.NONE);
+        faultyStore.onRenew(Fault.NONE);
         time.advance(Duration.ofSeconds(3));
 
         assertThat(idle).isDone();
@@ -244,7 +244,7 @@ class MinimumHoldTests extends MinimumHoldFixture {
         time.stepWallClock(MINIMUM_HOLD.multipliedBy(2));
 
         assertThat(isFree(local, JOB, NO_WAIT)).as("the store decides").isFalse();
-        assertThat(connection.acquisitions()).as("the store is queried").isEqualTo(2);
+        assertThat(faultyStore.acquisitions()).as("the store is queried").isEqualTo(2);
     }
 
     @Test

@@ -32,8 +32,8 @@ class MinimumHoldWithVotersTests {
     private static final LockOptions LONG_HOLD = DEFAULTS.withMinimumHold(Duration.ofMinutes(5));
 
     private final SimulatedPeers voters = new SimulatedPeers(Duration.ofSeconds(10));
-    private final FaultyStore connection = new FaultyStore(voters);
-    private final DistributedLockManager local = manager("here", connection);
+    private final FaultyStore faultyStore = new FaultyStore(voters);
+    private final DistributedLockManager local = manager("here", faultyStore);
     private final DistributedLockManager remote = manager("there", voters);
 
     @Test
@@ -45,7 +45,7 @@ class MinimumHoldWithVotersTests {
 
     @Tag("mutations")
     @Test
-    void relyingOnVotersForLongHoldIsDetected() {
+    void mutationThatTrustsVotersWithLongHoldIsDetected() {
         new Mutation(
                         "voters keep any hold",
                         "\\[seconds].*",
@@ -60,8 +60,8 @@ class MinimumHoldWithVotersTests {
                 DEFAULTS.withLease(Duration.ofSeconds(lease)).withMinimumHold(Duration.ofSeconds(holdSeconds));
         local.acquireAsync(JOB, options).join().close();
 
-        connection.onRenew(Fault.SILENT);
-        connection.onRelease(Fault.SILENT);
+        faultyStore.onRenew(Fault.SILENT);
+        faultyStore.onRelease(Fault.SILENT);
 
         assertThat(secondsUntilFree()).isEqualTo(expectedSeconds);
     }

@@ -138,7 +138,7 @@ class PermitTests {
     }
 
     @Test
-    void statusAndObserversCountCallersNotRequests() {
+    void statusAndObserversCountEachCallerOnce() {
         Lease remoteLease = acquire(remote, TWO_PERMITS);
         Lease held = acquire(local, TWO_PERMITS);
         CompletableFuture<Lease> served = local.acquireAsync(EXPORTS, TWO_PERMITS);
@@ -222,7 +222,7 @@ class PermitTests {
     }
 
     @Test
-    void deadlockThroughPermitsIsDetected() throws Exception {
+    void deadlockInvolvingPermitsIsDetected() throws Exception {
         Resource report = Resource.named("report");
         CyclicBarrier barrier = new CyclicBarrier(3);
         ExecutorService threads = Executors.newCachedThreadPool();

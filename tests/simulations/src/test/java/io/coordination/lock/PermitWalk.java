@@ -264,11 +264,11 @@ final class PermitWalk {
             }
             if (!isLost) {
                 lastArrival = Math.max(lastArrival, time.nanos() + randomDelay());
-                schedule(lastArrival - time.nanos(), () -> call.accept(answer -> answer(answer, reply)));
+                schedule(lastArrival - time.nanos(), () -> call.accept(answer -> sendResponse(answer, reply)));
             }
         }
 
-        private <A> void answer(A answer, Consumer<? super A> reply) {
+        private <A> void sendResponse(A answer, Consumer<? super A> reply) {
             boolean isLate = injectFault("late responses");
             mayHaveRequeued |= isLate;
             schedule(isLate ? random.nextLong(2 * LEASE.toNanos()) : randomDelay(), () -> reply.accept(answer));

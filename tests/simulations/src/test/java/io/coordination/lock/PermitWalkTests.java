@@ -22,7 +22,7 @@ class PermitWalkTests {
     private static final int SEEDS = Integer.getInteger("walk.seeds", 300);
 
     @Test
-    void noInterleavingBreaksTheRules() {
+    void invariantsHoldInEveryInterleaving() {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = 0; seed < SEEDS; seed++) {
             assertThatCode(new PermitWalk(seed, counts)::run)
@@ -39,7 +39,7 @@ class PermitWalkTests {
     @Tag("mutations")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(SEEDS, seed -> new PermitWalk(seed, new TreeMap<>()).run());
     }
 

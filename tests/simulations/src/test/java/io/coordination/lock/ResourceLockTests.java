@@ -17,7 +17,7 @@ class ResourceLockTests extends ScriptedLockTestSupport {
     void grantAfterLastWaiterLeftIsReleased() {
         Waiter waiter = lock.acquire(OPTIONS, HOLDER, now());
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
-        lock.giveUp(waiter, now());
+        lock.cancelWait(waiter, now());
         lock.onReleaseResponse(request.ticket(), new ReleaseAnswer.Released(), now());
         effects.clear();
 
@@ -30,7 +30,7 @@ class ResourceLockTests extends ScriptedLockTestSupport {
     void lateGrantIsReleasedAndCurrentGrantIsKept() {
         Waiter first = lock.acquire(OPTIONS, HOLDER, now());
         LeaseRequest late = takeSingle(Effect.Acquire.class).request();
-        lock.giveUp(first, now());
+        lock.cancelWait(first, now());
         Waiter second = lock.acquire(OPTIONS, HOLDER, now());
         LeaseRequest current = takeSingle(Effect.Acquire.class).request();
         lock.onAcquireResponse(current, grantedAnswer(current, false), now());
@@ -59,7 +59,7 @@ class ResourceLockTests extends ScriptedLockTestSupport {
     }
 
     @Test
-    void busyWaiterRetriesWhenRemainingLeaseHasPassed() {
+    void waiterRetriesWhenCurrentLeaseExpires() {
         lock.acquire(OPTIONS, HOLDER, now());
         respondBusy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(7));
         nowMillis += 6_900;

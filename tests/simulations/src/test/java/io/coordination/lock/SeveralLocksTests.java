@@ -47,7 +47,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void callAcceptsOneToThousandResources() throws InterruptedException {
+    void callAcceptsUpToOneThousandResources() throws InterruptedException {
         List<Resource> tooMany = IntStream.rangeClosed(0, 1_000)
                 .mapToObj(key -> Resource.of("seat", "" + key))
                 .toList();
@@ -65,7 +65,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void currentLeaseIsGroupUntilOneLockIsReentered() throws InterruptedException {
+    void currentLeaseIsTheGroupExceptInsideNestedCall() throws InterruptedException {
         locks.runAll(List.of(B, A), group -> {
             assertThat(locks.current()).containsSame(group);
             assertThat(group.resource()).isEqualTo(A);
@@ -79,14 +79,14 @@ class SeveralLocksTests {
     }
 
     @Test
-    void permitIsFoundUnderRequestedResource() throws InterruptedException {
+    void permitLeaseIsKeyedByRequestedResource() throws InterruptedException {
         locks.runAll(
                 LockSet.of(A, OPTIONS.withPermits(3)),
                 lease -> assertThat(lease.byResource()).containsOnlyKeys(A));
     }
 
     @Test
-    void shortestWaitIsDeadlineForAllResources() throws InterruptedException {
+    void shortestTimeoutAppliesToAllResources() throws InterruptedException {
         Lease first = locks.acquire(A);
         locks.acquire(B);
         CompletableFuture<Lease> call = startBlockedCall(
@@ -126,7 +126,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void lossEndsWaitForRemainingResources() throws InterruptedException {
+    void leaseLossEndsWaitForRemainingResources() throws InterruptedException {
         locks.acquire(C);
         CompletableFuture<Lease> call = startBlockedCall(C, LockSet.of(List.of(A, B, C), OPTIONS));
 
@@ -153,7 +153,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void onlyUsedLocksKeepTheirMinimumHold() throws InterruptedException {
+    void minimumHoldAppliesOnlyToLocksThatWereUsed() throws InterruptedException {
         LockOptions withHold = NO_WAIT.withMinimumHold(Duration.ofMinutes(1));
         locks.acquire(C);
 
@@ -177,7 +177,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void earlyClosedLeaseDoesNotHideLossOfAnother() throws InterruptedException {
+    void closingOneLeaseEarlyDoesNotHideLossOfAnother() throws InterruptedException {
         Lease group = locks.acquireAll(List.of(A, B, C));
         List<Resource> reported = new ArrayList<>();
         group.onLost(loss -> reported.add(loss.resource()));

@@ -162,13 +162,13 @@ final class SeveralLocksWalk {
         private int stepsWorked;
         private boolean hasLostLease;
 
-        Call(Instance instance, List<Resource> keys, Duration wait) {
+        Call(Instance instance, List<Resource> keys, Duration timeout) {
             this.instance = instance;
             this.keys = keys;
             // A single attempt has no deadline and lasts until the store responds
-            this.deadline = wait.isZero() ? Long.MAX_VALUE : time.nanos() + wait.toNanos();
+            this.deadline = timeout.isZero() ? Long.MAX_VALUE : time.nanos() + timeout.toNanos();
             LockOptions options =
-                    OPTIONS.withWaitAtMost(wait).withMinimumHold(STEP.multipliedBy(random.nextInt(2) * 20L));
+                    OPTIONS.withWaitAtMost(timeout).withMinimumHold(STEP.multipliedBy(random.nextInt(2) * 20L));
             this.result = AsyncGroupAcquisition.acquire(
                     LockSet.of(keys, options), Map.of(), time, (resource, resourceOptions) -> {
                         CompletableFuture<Lease> response = instance.locks().acquireAsync(resource, resourceOptions);

@@ -42,7 +42,7 @@ class SeveralLocksWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(50, seed -> new SeveralLocksWalk(seed).run());
     }
 

@@ -65,8 +65,9 @@ public class StoreSubject {
     }
 
     private static LeaseRequest request(int ticket, int resource) {
-        Ticket owner = TICKETS.get(ticket);
-        return new LeaseRequest(RESOURCES.get(resource), owner, LEASE, new Holder(owner.owner(), "" + ticket), NOW);
+        Ticket requestTicket = TICKETS.get(ticket);
+        return new LeaseRequest(
+                RESOURCES.get(resource), requestTicket, LEASE, new Holder(requestTicket.owner(), "" + ticket), NOW);
     }
 
     /** Records the response in the format of {@link StoreResponses}. The store responds synchronously. */
@@ -79,7 +80,7 @@ public class StoreSubject {
                 text = StoreResponses.granted(granted.tokenBase(), granted.othersMayWait());
             } else if (response instanceof AcquireAnswer.Busy busy) {
                 String holder = busy.holder();
-                text = StoreResponses.busy(holder == null ? null : owner(holder));
+                text = StoreResponses.busy(holder == null ? null : ticketIndexOf(holder));
             } else {
                 text = response.toString();
             }
@@ -97,7 +98,7 @@ public class StoreSubject {
             text = response instanceof ReleaseAnswer.Released ? StoreResponses.RELEASED : response.toString();
         }
 
-        private static int owner(String holder) {
+        private static int ticketIndexOf(String holder) {
             for (int i = 0; i < TICKETS.size(); i++) {
                 if (holder.startsWith(TICKETS.get(i).owner().toString())) {
                     return i;

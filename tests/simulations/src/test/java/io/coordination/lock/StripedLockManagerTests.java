@@ -85,9 +85,9 @@ class StripedLockManagerTests {
 
     @Test
     void remainingTimeIsZeroAfterLeaseEnds() throws InterruptedException {
-        Lease closed = locks.acquire(SEAT, OPTIONS);
-        closed.close();
-        assertThat(closed.remaining()).isZero();
+        Lease closedLease = locks.acquire(SEAT, OPTIONS);
+        closedLease.close();
+        assertThat(closedLease.remaining()).isZero();
 
         Lease lease = locks.acquire(SEAT, OPTIONS);
         faultyStore.onRenew(Fault.THROWS);

@@ -55,7 +55,7 @@ class ThreadedLeaseStoreTests {
     }
 
     @Test
-    void unbatchedStoreRunsFourCallsAndOneRenewalAtATime() throws InterruptedException {
+    void unbatchedStoreLimitsConcurrentCallsButStillRenews() throws InterruptedException {
         ThreadedLeaseStore store = createStore(new UnbatchedStore());
         IntStream.range(0, 6).forEach(key -> store.acquire(request("" + key), responses::add));
         for (int i = 0; i < 4; i++) {
@@ -156,10 +156,11 @@ class ThreadedLeaseStoreTests {
 
     private <A> List<CompletableFuture<A>> recordCall(
             String kind, List<LeaseRequest> requests, Function<LeaseRequest, A> response) {
-        List<CompletableFuture<Boolean>> signals =
-                requests.stream().map(item -> new CompletableFuture<Boolean>()).toList();
+        List<CompletableFuture<Boolean>> signals = requests.stream()
+                .map(request -> new CompletableFuture<Boolean>())
+                .toList();
         calls.add(new ReceivedCall(
-                kind, requests.stream().map(item -> item.resource().key()).toList(), signals));
+                kind, requests.stream().map(request -> request.resource().key()).toList(), signals));
         return IntStream.range(0, requests.size())
                 .mapToObj(i -> signals.get(i).thenApply(done -> response.apply(requests.get(i))))
                 .toList();

@@ -12,7 +12,7 @@ class WaiterRequestTests extends ScriptedLockTestSupport {
     private static final LockOptions LONG_WAIT = OPTIONS.withWaitAtMost(Duration.ofMinutes(5));
 
     @Test
-    void unansweredAttemptIsAbandonedAfterOneLease() {
+    void unansweredAttemptIsAbandonedAfterLeaseDuration() {
         Waiter waiter = lock.acquire(LONG_WAIT, HOLDER, now());
         takeSingle(Effect.Acquire.class);
         assertThat(lock.due()).isEqualTo(now().nanos() + LEASE.toNanos());
@@ -92,7 +92,7 @@ class WaiterRequestTests extends ScriptedLockTestSupport {
         Waiter first = lock.acquire(LONG_WAIT, HOLDER, now());
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         lock.acquire(LONG_WAIT.withLease(Duration.ofSeconds(5)), HOLDER, now());
-        lock.giveUp(first, now());
+        lock.cancelWait(first, now());
 
         lock.onAcquireResponse(request, grantedAnswer(request, false), now());
 

@@ -54,12 +54,12 @@ final class Walk {
     private int incarnations;
     private boolean faultsStopped;
 
-    Walk(long seed, Map<String, Integer> counts, boolean traced) {
+    Walk(long seed, Map<String, Integer> counts, boolean isTracing) {
         this.random = new Random(seed);
         this.hasFastPath = seed % 3 == 2;
         this.hasMinimumHolds = seed % 5 == 4;
         this.counts = counts;
-        this.trace = traced ? new StringBuilder() : null;
+        this.trace = isTracing ? new StringBuilder() : null;
         this.record = new LocalRecord();
         for (int i = 0; i < PROCESSES; i++) {
             processes.add(new SimulatedProcess(i));
@@ -118,7 +118,7 @@ final class Walk {
             if (i % 5 == 0) {
                 processes.forEach(SimulatedProcess::releaseHeld);
             }
-            if (i > 100 && messages.isEmpty() && processes.stream().allMatch(member -> member.lock.isIdle())) {
+            if (i > 100 && messages.isEmpty() && processes.stream().allMatch(candidate -> candidate.lock.isIdle())) {
                 break;
             }
         }
@@ -238,9 +238,9 @@ final class Walk {
 
         @Override
         public long tryAcquire(Waiter waiter, Moment now) {
-            long base = record.tryAcquire(waiter, now, tokenBaseClock);
-            count(base == 0 ? "fast path declined" : "fast path taken");
-            return base;
+            long tokenBase = record.tryAcquire(waiter, now, tokenBaseClock);
+            count(tokenBase == 0 ? "fast path declined" : "fast path taken");
+            return tokenBase;
         }
 
         @Override
@@ -284,14 +284,14 @@ final class Walk {
                     waiting.stream().skip(waiting.size() / 2).findFirst().orElse(null);
             if (waiter != null) {
                 log("%s gives up %s", this, waiter.ticket);
-                lock.giveUp(waiter, now());
+                lock.cancelWait(waiter, now());
                 drainEffects();
             } else if (held != null && random.nextInt(2) == 0) {
                 // An interrupt races with a grant in flight, so no handle is ever created for the grant.
                 log("%s abandons its grant", this);
                 Grant grant = held;
                 held = null;
-                lock.giveUp(grant.waiter, now());
+                lock.cancelWait(grant.waiter, now());
                 drainEffects();
                 require(grant.hasEnded(), "%s keeps a grant that was abandoned", this);
             }
@@ -365,14 +365,14 @@ final class Walk {
             } else if (effect instanceof Effect.Waiting waiting) {
                 Waiter waiter = waiting.waiter();
                 require(!settled.containsKey(waiter), "%s is reported as waiting after it was settled", waiter.ticket);
-            } else if (effect instanceof Effect.WaitAbandoned gaveUp) {
-                settle(gaveUp.waiter(), "gave up");
+            } else if (effect instanceof Effect.WaitAbandoned abandoned) {
+                settle(abandoned.waiter(), "gave up");
             } else if (effect instanceof Effect.AtRisk) {
                 count("at risk");
             } else if (effect instanceof Effect.LongHoldWarning) {
                 count("held long");
             } else if (effect instanceof Effect.Ended ended) {
-                ended(ended.grant());
+                onEnded(ended.grant());
             }
         }
 
@@ -432,7 +432,7 @@ final class Walk {
             }
         }
 
-        private void ended(Grant grant) {
+        private void onEnded(Grant grant) {
             log("%s: %s ended, loss %s", this, grant.token(), grant.loss());
             require(grant.hasEnded(), "an ended grant is not marked as ended");
             if (grant.loss() != null) {

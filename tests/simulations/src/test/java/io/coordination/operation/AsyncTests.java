@@ -62,7 +62,8 @@ class AsyncTests {
     @Test
     void stageFailureIsReportedUnwrapped() throws Exception {
         OperationHandle<String> handle = ops.submitAndAwaitEntry(operationReturning(stage.thenApply(result -> result))
-                .withRollback(undo -> ops.log.add("undone " + undo.cause().getMessage())));
+                .withRollback(rollbackContext ->
+                        ops.log.add("undone " + rollbackContext.cause().getMessage())));
         stage.completeExceptionally(new CompletionException(new IOException("checked")));
         assertThatThrownBy(handle::await)
                 .isInstanceOf(OperationFailedException.class)
@@ -82,8 +83,8 @@ class AsyncTests {
                 throw new IllegalStateException("callbacks are not supported");
             }
         };
-        assertThatThrownBy(() -> ops.executor.execute(
-                        operationReturning(brokenStage).withRollback(undo -> ops.log.add("undone " + undo.body()))))
+        assertThatThrownBy(() -> ops.executor.execute(operationReturning(brokenStage)
+                        .withRollback(rollbackContext -> ops.log.add("undone " + rollbackContext.body()))))
                 .hasMessage("callbacks are not supported");
         assertThat(ops.log).containsExactly("undone FAILED");
         assertThat(ops.executor.execute(ops.loggingOperation("next"))).isTrue();
@@ -115,7 +116,8 @@ class AsyncTests {
     void timeoutIsReportedWithoutCancelingTheStage() throws Exception {
         OperationHandle<String> handle = ops.submitAndAwaitEntry(operationReturning(stage)
                 .withTimeout(SECOND)
-                .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.result())));
+                .withRollback(rollbackContext ->
+                        ops.log.add("undone " + rollbackContext.reason() + " " + rollbackContext.result())));
         OperationHandle<Boolean> next = ops.executor.submit(ops.loggingOperation("next"));
         ops.time.advance(SECOND);
         assertThatThrownBy(handle::await).isInstanceOf(OperationTimeoutException.class);
@@ -159,14 +161,14 @@ class AsyncTests {
     }
 
     @Test
-    void nestedOperationFromOtherThreadIsUndoneWithParent() throws Exception {
+    void nestedOperationOnOtherThreadRollsBackWithParent() throws Exception {
         CompletableFuture<OperationContext> entered = new CompletableFuture<>();
         OperationHandle<String> handle = ops.executor.submit(Operation.ofAsync("async", context -> {
             entered.complete(context);
             return stage;
         }));
         OperationContext context = entered.get(30, TimeUnit.SECONDS);
-        context.execute(ops.loggingOperation("nested").withRollback(undo -> ops.log.add("undo nested")));
+        context.execute(ops.loggingOperation("nested").withRollback(rollbackContext -> ops.log.add("undo nested")));
         stage.completeExceptionally(new IllegalStateException("broken"));
         assertThatThrownBy(handle::await).hasMessage("broken");
         assertThat(ops.log).containsExactly("nested", "undo nested");

@@ -59,7 +59,7 @@ class CallbackTests {
     }
 
     @Test
-    void callbackCanWaitForOperationThatEndedWithIt() throws Exception {
+    void callbackCanWaitForSkippedDependentOperation() throws Exception {
         ops.occupySlot();
         OperationHandle<Boolean> first =
                 ops.executor.submit(ops.loggingOperation("first").withId("first"));
@@ -93,7 +93,7 @@ class CallbackTests {
     }
 
     @Test
-    void callbacksRunOnTimeoutWhileBodyBlocksOnlyWorker() throws Exception {
+    void timeoutCallbacksRunWhileOnlyWorkerIsBlocked() throws Exception {
         CompletableFuture<String> action = new CompletableFuture<>();
         OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("stuck", context -> {
                     context.onCancel(() -> action.complete("cancel callback ran"));

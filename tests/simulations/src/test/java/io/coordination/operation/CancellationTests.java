@@ -39,8 +39,8 @@ class CancellationTests {
     @Test
     void cancelledQueuedOperationNeverStarts() throws Exception {
         ops.occupySlot();
-        OperationHandle<?> queued =
-                ops.executor.submit(ops.loggingOperation("queued").withRollback(undo -> ops.log.add("undone")));
+        OperationHandle<?> queued = ops.executor.submit(
+                ops.loggingOperation("queued").withRollback(rollbackContext -> ops.log.add("undone")));
         OperationHandle<?> waiting =
                 ops.executor.submit(ops.loggingOperation("waiting").dependsOn("occupies"));
         assertThat(queued.cancel("no longer needed")).isTrue();
@@ -58,7 +58,8 @@ class CancellationTests {
     void runningOperationIsRolledBackAfterItsBodyEnds() throws Exception {
         OperationHandle<String> handle =
                 ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilReleased())
-                        .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.result())));
+                        .withRollback(rollbackContext ->
+                                ops.log.add("undone " + rollbackContext.reason() + " " + rollbackContext.result())));
         assertThat(handle.cancel("no longer needed")).isTrue();
         assertThat(handle.cancel("again")).isFalse();
         assertThatThrownBy(handle::await).isInstanceOf(OperationCancelledException.class);
@@ -82,7 +83,7 @@ class CancellationTests {
         OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(undo -> ops.blockUntilReleased()));
+                .withRollback(rollbackContext -> ops.blockUntilReleased()));
         assertThat(handle.state()).isEqualTo(OperationState.ROLLING_BACK);
         assertThat(handle.cancel("too late")).isFalse();
         ops.release();
@@ -112,28 +113,29 @@ class CancellationTests {
                             + context.cancellation().getClass().getSimpleName();
                 })
                 .withOptions(options -> options.withInterrupt(false))
-                .withRollback(undo -> ops.log.add("undone " + undo.result())));
+                .withRollback(rollbackContext -> ops.log.add("undone " + rollbackContext.result())));
         handle.cancel("no longer needed");
         awaitReport(handle);
         assertThat(ops.log).containsExactly("undone true false OperationCancelledException");
     }
 
     @Test
-    void lateCancelActionsRunImmediatelyDespiteFailures() throws Exception {
-        CompletableFuture<Thread> action = new CompletableFuture<>();
+    void cancelActionsRunEvenIfOneFailsOrIsAddedLate() throws Exception {
+        CompletableFuture<Thread> cancelActionThread = new CompletableFuture<>();
         OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("running", context -> {
                     context.onCancel(() -> {
                         throw new NoClassDefFoundError("broken action");
                     });
-                    context.onCancel(() -> action.complete(Thread.currentThread()));
+                    context.onCancel(() -> cancelActionThread.complete(Thread.currentThread()));
                     String result = ops.blockUntilReleased();
-                    Thread body = Thread.currentThread();
-                    context.onCancel(() -> ops.log.add("immediately " + (Thread.currentThread() == body)));
+                    Thread bodyThread = Thread.currentThread();
+                    context.onCancel(() -> ops.log.add("immediately " + (Thread.currentThread() == bodyThread)));
                     return result;
                 })
-                .withRollback(undo -> ops.log.add("elsewhere " + (action.get() != Thread.currentThread()))));
+                .withRollback(rollbackContext ->
+                        ops.log.add("elsewhere " + (cancelActionThread.get() != Thread.currentThread()))));
         handle.cancel("no longer needed");
-        assertThat(action.get(30, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
+        assertThat(cancelActionThread.get(30, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
         ops.release();
         awaitReport(handle);
         assertThat(ops.log).endsWith("immediately true", "elsewhere true");
@@ -154,12 +156,12 @@ class CancellationTests {
     @Test
     void interruptingCallerCancelsQueuedOperation() throws Exception {
         ops.occupySlot();
-        CompletableFuture<Throwable> notification = new CompletableFuture<>();
+        CompletableFuture<Throwable> callerFailure = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
                 ops.executor.execute(ops.loggingOperation("body").withId("body"));
             } catch (InterruptedException interrupted) {
-                notification.complete(interrupted);
+                callerFailure.complete(interrupted);
             }
         });
         caller.start();
@@ -168,7 +170,7 @@ class CancellationTests {
         }
         OperationHandle<?> handle = ops.executor.find("body").orElseThrow();
         caller.interrupt();
-        assertThat(notification.get(30, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
+        assertThat(callerFailure.get(30, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
         assertThat(awaitReport(handle).outcome()).isEqualTo(OperationOutcome.CANCELLED);
         ops.release();
         assertThat(ops.executor.execute(ops.loggingOperation("next"))).isTrue();
@@ -191,10 +193,10 @@ class CancellationTests {
     @Test
     void resultMatchesReportWhenCancelRacesCompletion() throws Exception {
         AtomicInteger settled = new AtomicInteger();
-        CountDownLatch notification = new CountDownLatch(2_000);
-        int cancelled = 0;
+        CountDownLatch resultsCompleted = new CountDownLatch(2_000);
+        int cancelledCount = 0;
         AtomicInteger rollbackCount = new AtomicInteger();
-        int rounds = (int) notification.getCount();
+        int rounds = (int) resultsCompleted.getCount();
         CyclicBarrier barrier = new CyclicBarrier(2);
         ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new OperationObserver() {
             @Override
@@ -208,12 +210,12 @@ class CancellationTests {
                         return 1;
                     })
                     .withOptions(options -> options.withInterrupt(false))
-                    .withRollback(undo -> rollbackCount.incrementAndGet()));
-            handle.result().whenComplete((result, failure) -> notification.countDown());
+                    .withRollback(rollbackContext -> rollbackCount.incrementAndGet()));
+            handle.result().whenComplete((result, failure) -> resultsCompleted.countDown());
             barrier.await();
             boolean wasCancelled = handle.cancel("races");
             OperationReport report = awaitReport(handle);
-            cancelled += wasCancelled ? 1 : 0;
+            cancelledCount += wasCancelled ? 1 : 0;
             assertThat(report.outcome())
                     .isEqualTo(wasCancelled ? OperationOutcome.CANCELLED : OperationOutcome.SUCCEEDED);
             assertThat(report.late()).isEqualTo(wasCancelled);
@@ -225,8 +227,8 @@ class CancellationTests {
         }
         ops.close();
         assertThat(settled).hasValue(rounds);
-        notification.await();
-        assertThat(rollbackCount).hasValue(cancelled);
+        resultsCompleted.await();
+        assertThat(rollbackCount).hasValue(cancelledCount);
     }
 
     @Test
@@ -238,7 +240,8 @@ class CancellationTests {
                 })
                 .withTimeout(null)
                 .withOptions(options -> options.withRetries(1, Duration.ofHours(1)))
-                .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.attempt())));
+                .withRollback(rollbackContext ->
+                        ops.log.add("undone " + rollbackContext.reason() + " " + rollbackContext.attempt())));
         // The end of the backoff is the only scheduled task
         while (ops.time.scheduled() == 0) {
             Thread.onSpinWait();

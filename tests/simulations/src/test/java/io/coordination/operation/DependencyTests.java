@@ -39,7 +39,7 @@ class DependencyTests {
     }
 
     @Test
-    void failureSatisfiesOnEndButNotOnSuccessDependency() throws Exception {
+    void failedDependencySkipsOnlyOnSuccessDependents() throws Exception {
         ops.occupySlot();
         OperationHandle<String> first = submitFailing("first");
         OperationHandle<Boolean> onEnd =
@@ -70,7 +70,7 @@ class DependencyTests {
     }
 
     @Test
-    void successDependentDoesNotWaitForStuckBody() throws Exception {
+    void dependentIsSkippedWithoutWaitingForStuckBody() throws Exception {
         OperationHandle<String> stuck =
                 ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
                         .withId("stubborn")

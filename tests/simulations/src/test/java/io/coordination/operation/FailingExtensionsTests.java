@@ -29,7 +29,7 @@ class FailingExtensionsTests {
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
 
     @Test
-    void rejectingWorkersFailTheOperation() throws Exception {
+    void operationFailsIfWorkerPoolRejectsIt() throws Exception {
         try (AtomicOperationExecutor executor = new OperationExecutorBuilder()
                 .workers(task -> {
                     throw new RejectedExecutionException("closed");
@@ -48,7 +48,7 @@ class FailingExtensionsTests {
     }
 
     @Test
-    void rejectingWorkersFailLongQueueWithoutRecursion() throws Exception {
+    void rejectionOfLongQueueDoesNotOverflowStack() throws Exception {
         try (AtomicOperationExecutor executor = new OperationExecutorBuilder()
                 .queueCapacity(20_000)
                 .workers(task -> {
@@ -59,7 +59,7 @@ class FailingExtensionsTests {
             executor.execute(Operation.of(
                     "occupies",
                     context -> handles.addAll(executor.submitAll(IntStream.range(0, 10_000)
-                            .mapToObj(i -> Operation.of("never", started -> log.add("never")))
+                            .mapToObj(i -> Operation.of("never", queuedContext -> log.add("never")))
                             .toList()))));
             for (OperationHandle<?> handle : handles) {
                 assertThat(handle.settled().get().outcome()).isEqualTo(OperationOutcome.FAILED);

@@ -142,12 +142,12 @@ class NestingTests {
             context.execute(ops.loggingOperation("nested").withId("nested"));
             return ops.blockUntilReleased();
         }));
-        OperationHandle<Boolean> after =
+        OperationHandle<Boolean> dependent =
                 ops.executor.submit(ops.loggingOperation("after").dependsOn("nested"));
-        assertThat(after.state()).isEqualTo(OperationState.WAITING);
+        assertThat(dependent.state()).isEqualTo(OperationState.WAITING);
         ops.release();
         assertThat(outer.await()).isEqualTo("late");
-        assertThat(after.await()).isTrue();
+        assertThat(dependent.await()).isTrue();
     }
 
     @Test
@@ -158,11 +158,11 @@ class NestingTests {
             ops.blockUntilReleased();
             throw new IllegalStateException("late");
         }));
-        OperationHandle<Boolean> after =
+        OperationHandle<Boolean> dependent =
                 ops.executor.submit(ops.loggingOperation("after").dependsOn("nested"));
         ops.release();
         assertThatThrownBy(outer::await).hasMessage("late");
-        assertThatThrownBy(after::await).isInstanceOf(DependencyFailedException.class);
+        assertThatThrownBy(dependent::await).isInstanceOf(DependencyFailedException.class);
         assertThat(ops.executor
                         .submit(ops.loggingOperation("again").withId("nested"))
                         .await())
@@ -272,13 +272,13 @@ class NestingTests {
 
     @Test
     void pendingNestedRollbacksAreLimitedToTenThousand() throws Exception {
-        Operation<Integer> small =
+        Operation<Integer> nestedOperation =
                 Operation.of("small", context -> 1).withRollback(rollbackContext -> ops.log.add("undone"));
         assertThatThrownBy(() -> ops.executor.execute(Operation.of("outer", context -> {
                             for (int i = 0; i < 10_000; i++) {
-                                context.execute(small);
+                                context.execute(nestedOperation);
                             }
-                            return context.execute(small);
+                            return context.execute(nestedOperation);
                         })
                         .withTimeout(null)))
                 .isInstanceOfSatisfying(OperationRejectedException.class, rejection -> {

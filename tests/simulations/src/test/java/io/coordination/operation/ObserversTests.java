@@ -213,7 +213,7 @@ class ObserversTests {
     }
 
     @Test
-    void rejectedWorkerFailsOperationAndFreesSlot() throws Exception {
+    void rejectedWorkerTaskFailsOperationAndFreesSlot() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(task -> {
             throw new RejectedExecutionException("no thread");
         }));

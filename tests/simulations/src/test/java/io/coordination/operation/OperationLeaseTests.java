@@ -77,13 +77,13 @@ class OperationLeaseTests {
 
     @Test
     void allAttemptsRunUnderOneLease() throws Exception {
-        AtomicReference<FencingToken> first = new AtomicReference<>();
+        AtomicReference<FencingToken> firstToken = new AtomicReference<>();
         OperationHandle<Boolean> handle = ops.executor.submit(Operation.of("retries", context -> {
                     if (context.attempt() == 1) {
-                        first.set(tokenOf(context));
+                        firstToken.set(tokenOf(context));
                         throw new IllegalStateException("first");
                     }
-                    return tokenOf(context).equals(first.get());
+                    return tokenOf(context).equals(firstToken.get());
                 })
                 .withLock(SEAT, OPTIONS)
                 .withOptions(options -> options.withRetries(1, Duration.ZERO)));
@@ -97,18 +97,18 @@ class OperationLeaseTests {
 
     @Test
     void nestedOperationsAndRollbacksUseOuterLease() {
-        AtomicReference<FencingToken> outer = new AtomicReference<>();
+        AtomicReference<FencingToken> outerToken = new AtomicReference<>();
         assertThatThrownBy(() -> ops.executor.execute(Operation.of("outer", context -> {
-                            outer.set(tokenOf(context));
+                            outerToken.set(tokenOf(context));
                             context.execute(Operation.of(
                                             "nested",
                                             nested -> ops.log.add(
-                                                    "body " + tokenOf(nested).equals(outer.get())))
+                                                    "body " + tokenOf(nested).equals(outerToken.get())))
                                     .withRollback(rollbackContext -> {
                                         Lease lease = rollbackContext.lease();
                                         ops.log.add("undo "
                                                 + (lease != null
-                                                        && lease.token().equals(outer.get())));
+                                                        && lease.token().equals(outerToken.get())));
                                     }));
                             throw new IllegalStateException("broken");
                         })

@@ -158,7 +158,7 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void operationReusingTransactionsKeySettlesImmediately() throws Exception {
+    void operationReusingHeldKeySettlesImmediately() throws Exception {
         transaction.commit(() -> {
             OperationHandle<Boolean> first =
                     ops.executor.start(ops.loggingOperation("first").withKey("account"));
@@ -171,7 +171,7 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void transactionsWaitingForEachOthersKeysDeadlock() throws Exception {
+    void deadlockBetweenTransactionsIsDetected() throws Exception {
         CyclicBarrier barrier = new CyclicBarrier(2);
         List<CompletableFuture<String>> outcomes =
                 List.of(acquireBothKeys("a", "b", barrier), acquireBothKeys("b", "a", barrier));
@@ -199,7 +199,7 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void awaitedOperationCanUseTransactionsKey() throws Exception {
+    void awaitedOperationCanUseKeyHeldByTransaction() throws Exception {
         transaction.commit(() -> {
             ops.executor.execute(ops.loggingOperation("first").withKey("account"));
             OperationHandle<Boolean> other =
@@ -284,7 +284,7 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void operationAwaitingTransactionOutlivesExecutor() throws Exception {
+    void rollbackAfterTransactionRunsDespiteClosedExecutor() throws Exception {
         transaction.rollBack(() -> {
             ops.executor.execute(charge("a"));
             CompletableFuture<?> ended = ops.executor.shutDown();

@@ -184,7 +184,7 @@ class QueueAdmissionTests {
     }
 
     @Test
-    void waitForCapacityTimesOutAndIsSkippedInsideOperation() throws Exception {
+    void waitForCapacityTimesOutOrIsSkippedWhenNested() throws Exception {
         createBusyExecutor(new OperationExecutorBuilder()
                 .queueCapacity(1)
                 .reservedForCritical(0)
@@ -214,15 +214,16 @@ class QueueAdmissionTests {
         assertRejected(loggingOperation("second").withId("x"), Reason.DUPLICATE);
         assertThat(executor.submit(loggingOperation("joins")
                         .withId("x")
-                        .withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN))))
+                        .withOptions(options -> options.withWhenDuplicate(WhenDuplicate.JOIN))))
                 .isSameAs(first);
-        OperationHandle<Boolean> third = executor.submit(
-                loggingOperation("replaces").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)));
+        OperationHandle<Boolean> third = executor.submit(loggingOperation("replaces")
+                .withId("x")
+                .withOptions(options -> options.withWhenDuplicate(WhenDuplicate.REPLACE)));
         assertThatThrownBy(first::await).isInstanceOf(OperationCancelledException.class);
         assertRejected(
                 loggingOperation("replaces a running one")
                         .withId("occupies")
-                        .withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)),
+                        .withOptions(options -> options.withWhenDuplicate(WhenDuplicate.REPLACE)),
                 Reason.DUPLICATE);
         proceed.countDown();
         assertThat(third.await()).isTrue();
@@ -274,10 +275,11 @@ class QueueAdmissionTests {
         int count = Operation.MOST_DEPENDENCIES;
         createBusyExecutor(
                 new OperationExecutorBuilder().queueCapacity(2 * count).remember(3 * count, Duration.ofMinutes(10)));
-        List<Operation<?>> first = new ArrayList<>();
+        List<Operation<?>> dependencies = new ArrayList<>();
         IntStream.range(0, count)
-                .forEach(i -> first.add(Operation.of("first", context -> 1).withId("f" + i)));
-        executor.submitAll(first);
+                .forEach(i ->
+                        dependencies.add(Operation.of("first", context -> 1).withId("f" + i)));
+        executor.submitAll(dependencies);
         String[] ids = IntStream.range(0, count).mapToObj(i -> "f" + i).toArray(String[]::new);
         OperationHandle<Boolean> last = executor.submit(loggingOperation("last").dependsOn(ids));
         assertThatThrownBy(() -> loggingOperation("too many").dependsOn(ids).dependsOn("occupies"))

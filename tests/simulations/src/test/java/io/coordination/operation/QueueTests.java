@@ -207,7 +207,9 @@ class QueueTests {
         OperationHandle<Boolean> first =
                 ops.executor.submit(ops.loggingOperation("first").withId("x"));
         List<OperationHandle<?>> handles = ops.executor.submitAll(List.of(
-                ops.loggingOperation("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN)),
+                ops.loggingOperation("joins")
+                        .withId("x")
+                        .withOptions(options -> options.withWhenDuplicate(WhenDuplicate.JOIN)),
                 ops.loggingOperation("after").dependsOn("x")));
         assertThat((Object) handles.get(0)).isSameAs(first);
         ops.release();
@@ -216,7 +218,7 @@ class QueueTests {
     }
 
     @Test
-    void abandonedBodiesBlockOperationsNeedingTheirSlots() throws Exception {
+    void queueIsBlockedWhenAbandonedBodiesHoldAllSlots() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(2));
         Operation<String> uninterruptible = Operation.of("stubborn", context -> ops.blockUntilReleased())
                 .withTimeout(SECOND)

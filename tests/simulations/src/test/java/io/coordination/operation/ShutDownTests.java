@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ShutDownTests {
 
-    private static final OperationOptions BRIEF_GRACE =
+    private static final OperationOptions SHORT_GRACE_OPTIONS =
             OperationOptions.defaults().withTimeout(null).withCancelGrace(Duration.ofMillis(1));
 
     private OperationsUnderTest ops = new OperationsUnderTest();
@@ -91,7 +91,7 @@ class ShutDownTests {
     }
 
     @Test
-    void shutdownTimeoutDoesNotCancelOperationsOfARollback() throws Exception {
+    void shutdownTimeoutDoesNotCancelRollbackOperations() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().shutDownTimeout(SECOND));
         OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.<String>of("running", context -> {
                     throw new IllegalStateException("broken");
@@ -150,8 +150,9 @@ class ShutDownTests {
     @Test
     void closeSettlesAHangingBodyWithoutRollback() throws Exception {
         ExecutorService workers = Executors.newCachedThreadPool();
-        ops = new OperationsUnderTest(
-                new OperationExecutorBuilder().defaultOptions(BRIEF_GRACE).workers(workers));
+        ops = new OperationsUnderTest(new OperationExecutorBuilder()
+                .defaultOptions(SHORT_GRACE_OPTIONS)
+                .workers(workers));
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
                     context.execute(
                             ops.loggingOperation("first").withRollback(rollbackContext -> ops.log.add("undo first")));
@@ -173,7 +174,7 @@ class ShutDownTests {
 
     @Test
     void closeSettlesAndReportsAHangingRollback() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().defaultOptions(BRIEF_GRACE));
+        ops = new OperationsUnderTest(new OperationExecutorBuilder().defaultOptions(SHORT_GRACE_OPTIONS));
         OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })

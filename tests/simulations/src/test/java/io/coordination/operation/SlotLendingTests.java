@@ -134,7 +134,7 @@ class SlotLendingTests {
     }
 
     @Test
-    void callerBoundOperationUsesBorrowedSlotOnItsThread() throws Exception {
+    void executeRunsOnCallerThreadWithBorrowedSlot() throws Exception {
         CountDownLatch outerStarted = new CountDownLatch(1);
         CompletableFuture<Thread> executingThread = new CompletableFuture<>();
         OperationHandle<String> outer = executor.submit(Operation.of("outer", context -> {

@@ -14,7 +14,7 @@ class TurnMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(TurnWalkTests.SEEDS, seed -> new TurnWalk(seed, new TreeMap<>(), false).run());
     }
 

@@ -61,11 +61,17 @@ final class TurnMutations {
                 new Mutation(
                         "the slot is released as soon as the caller is notified",
                         "more operations are running than there are slots|the slot for critical.*",
-                        Mutant.of(TurnScheduler.class, "dependents.onFailure(turn, ending);", "$0 releaseSlot(turn);")),
+                        Mutant.of(
+                                TurnScheduler.class,
+                                "dependencyResolver.onFailure(turn, completion);",
+                                "$0 releaseSlot(turn);")),
                 new Mutation(
                         "the key is released as soon as the caller is notified",
                         "two operations hold the key.*",
-                        Mutant.of(TurnScheduler.class, "dependents.onFailure(turn, ending);", "$0 releaseKeys(turn);")),
+                        Mutant.of(
+                                TurnScheduler.class,
+                                "dependencyResolver.onFailure(turn, completion);",
+                                "$0 releaseKeys(turn);")),
                 new Mutation(
                         "the key is released while the caller's transaction is open",
                         "two operations hold the key.*",
@@ -88,7 +94,7 @@ final class TurnMutations {
                         Mutant.of(
                                 DependencyResolver.class,
                                 "remainingEdges.removeIf(",
-                                "for (Turn.DependencyEdge each : edges) skip(each, turn, ending); $0")),
+                                "for (Turn.DependencyEdge each : edges) skip(each, turn, completion); $0")),
                 new Mutation(
                         "only direct dependents of a failed operation are skipped",
                         ".* waits for .*",
@@ -105,7 +111,7 @@ final class TurnMutations {
                         ".* began before .*|.*did not succeed",
                         Mutant.of(
                                 TurnScheduler.class,
-                                "turn.leave(); if (tryAdopt(turn, ending))",
+                                "turn.leave(); if (tryAdopt(turn, completion))",
                                 "turn.leave(); if (false)")),
                 new Mutation(
                         "an operation waits for itself",

@@ -156,14 +156,15 @@ final class TurnWalk implements LifecycleEffects {
         currentBatch = batch;
         boolean expectsCycle = invariants.hasCycle(batch);
         boolean expectsUnknown = batch.stream().anyMatch(operation -> invariants.dependsOnUnknown(operation, batch));
-        int before = scheduler.registry.unstartedCount();
+        int unstartedCountBefore = scheduler.registry.unstartedCount();
         Admission admission = step(moment -> {
             Admission decision = scheduler.admit(batch, null, now);
             if (decision instanceof Admission.Refused refused) {
                 count("refused " + refused.reason());
                 log("refused %s %s", batch, refused.reason());
                 invariants.require(
-                        scheduler.registry.unstartedCount() == before, "a rejected submission changed the queue");
+                        scheduler.registry.unstartedCount() == unstartedCountBefore,
+                        "a rejected submission changed the queue");
             } else {
                 invariants.require(!expectsCycle, "a cycle was accepted");
                 invariants.require(!expectsUnknown, "an unknown dependency was accepted");
@@ -320,8 +321,8 @@ final class TurnWalk implements LifecycleEffects {
     }
 
     @Override
-    public void notifyCaller(Turn turn, Completion ending, @Nullable Object result) {
-        notifyCaller((WalkOperation) turn, ending.outcome());
+    public void notifyCaller(Turn turn, Completion completion, @Nullable Object result) {
+        notifyCaller((WalkOperation) turn, completion.outcome());
     }
 
     private void notifyCaller(WalkOperation operation, OperationOutcome outcome) {
@@ -337,7 +338,7 @@ final class TurnWalk implements LifecycleEffects {
         WalkOperation operation = (WalkOperation) turn;
         operation.isStopped = true;
         count("stopped");
-        if (run(operation).isBodyRunning()) {
+        if (requireRun(operation).isBodyRunning()) {
             invalidateNested(operation);
         }
         boolean isBlocked = operation.currentNested != null || operation.lentTo != null;
@@ -354,7 +355,7 @@ final class TurnWalk implements LifecycleEffects {
     private void invalidateNested(WalkOperation operation) {
         for (WalkOperation nested : startedOperations) {
             if (nested.outer == operation) {
-                nested.isSuccessInvalidated |= run(nested).awaitsTransaction() && nested.hasSucceeded();
+                nested.isSuccessInvalidated |= requireRun(nested).awaitsTransaction() && nested.hasSucceeded();
             }
         }
     }
@@ -446,13 +447,13 @@ final class TurnWalk implements LifecycleEffects {
                 operation.joinedTransaction = operation.transaction;
                 TransactionalCaller existingCaller = operation.transaction.get(0).caller;
                 operation.caller = existingCaller == null ? new TransactionalCaller() : existingCaller;
-                run(operation).joinTransaction(false);
+                requireRun(operation).joinTransaction(false);
             }
             operation.isBodyRunning = true;
             operation.attempt = attempt.number();
             operation.actionIndex = 0;
             count("attempts");
-            next(operation);
+            runNextAction(operation);
         } else if (step instanceof Step.Pause pause) {
             schedule(
                     Math.max(0, pause.until() - now),
@@ -511,11 +512,12 @@ final class TurnWalk implements LifecycleEffects {
             return;
         }
         operation.afterEnd = () -> endTransaction(transaction, commits, continuation);
-        operation.isSuccessInvalidated |= !commits && run(operation).awaitsTransaction() && operation.hasSucceeded();
+        operation.isSuccessInvalidated |=
+                !commits && requireRun(operation).awaitsTransaction() && operation.hasSucceeded();
         perform(operation, step(moment -> lifecycle.onTransactionEnded(operation, commits, moment, this)));
     }
 
-    private static OperationRun run(WalkOperation operation) {
+    private static OperationRun requireRun(WalkOperation operation) {
         return Objects.requireNonNull(operation.run);
     }
 
@@ -537,7 +539,7 @@ final class TurnWalk implements LifecycleEffects {
 
     // ---------------------------------------------------------------- bodies
 
-    private void next(WalkOperation operation) {
+    private void runNextAction(WalkOperation operation) {
         Action nextAction = operation.attempts.get(operation.attempt - 1).get(operation.actionIndex);
         if (nextAction instanceof Action.Work work) {
             schedule(work.nanos(), operation, () -> resume(operation));
@@ -563,7 +565,7 @@ final class TurnWalk implements LifecycleEffects {
     /** The executor would first wait for nested operations. The walk skips the commit instead. */
     private void beginCommit(WalkOperation operation) {
         if (!operation.hasNested(other -> !other.awaitsTransaction)) {
-            operation.isCommitting = run(operation).beginCommit();
+            operation.isCommitting = requireRun(operation).beginCommit();
             invariants.require(
                     !operation.isCommitting || operation.notificationCount == 0,
                     "%s commits after its caller was notified",
@@ -578,7 +580,7 @@ final class TurnWalk implements LifecycleEffects {
             return;
         }
         operation.actionIndex++;
-        next(operation);
+        runNextAction(operation);
     }
 
     private void exitIfHanging(WalkOperation operation) {
@@ -622,11 +624,11 @@ final class TurnWalk implements LifecycleEffects {
         }
         boolean isNew = template.run == null && template.outer == null && template.settledCount == 0;
         WalkOperation created = isNew ? template : createOperation(List.of(), 3, false);
-        boolean hasKey = created.key != null
+        boolean transactionHoldsKey = created.key != null
                 && outer.transaction != null
                 && outer.transaction.stream()
                         .anyMatch(earlier -> earlier.isAwaitingTransactionEnd && created.key.equals(earlier.key));
-        WalkOperation nested = hasKey ? created.withoutKey() : created;
+        WalkOperation nested = transactionHoldsKey ? created.withoutKey() : created;
         Admission admission = step(moment -> {
             Admission decision = lifecycle.startNested(nested, outer, moment, this);
             if (nested.run != null) {
@@ -657,7 +659,7 @@ final class TurnWalk implements LifecycleEffects {
     }
 
     private void awaitKey(WalkOperation outer, Wait.OnKey wait, WalkOperation nested, boolean isAwaited) {
-        if (unblock(outer, wait) instanceof WaitResolution.Deadlock) {
+        if (resolveWait(outer, wait) instanceof WaitResolution.Deadlock) {
             count("deadlocks");
             exitBody(outer, false);
             return;
@@ -669,9 +671,9 @@ final class TurnWalk implements LifecycleEffects {
         pollForKey(outer, wait.key(), nested, isAwaited);
     }
 
-    private WaitResolution unblock(WalkOperation blocked, Wait wait) {
+    private WaitResolution resolveWait(WalkOperation blocked, Wait wait) {
         if (blocked.caller != null) {
-            blocked.caller.awaits = blocked;
+            blocked.caller.awaitedOperation = blocked;
         }
         return scheduler.resolveWait(blocked, wait);
     }
@@ -683,7 +685,7 @@ final class TurnWalk implements LifecycleEffects {
                 outer.requestedKey = null;
                 outer.waits = List.of();
                 nest(outer, nested, isAwaited);
-            } else if (unblock(outer, new Wait.OnKey(key)) instanceof WaitResolution.Deadlock) {
+            } else if (resolveWait(outer, new Wait.OnKey(key)) instanceof WaitResolution.Deadlock) {
                 count("deadlocks");
                 exitBody(outer, false);
             } else {
@@ -708,7 +710,7 @@ final class TurnWalk implements LifecycleEffects {
     /** Lends the execution slot, waits, or fails with a deadlock. */
     private void block(WalkOperation operation, Wait wait, Runnable retry) {
         operation.waits = List.of();
-        WaitResolution resolution = unblock(operation, wait);
+        WaitResolution resolution = resolveWait(operation, wait);
         if (resolution instanceof WaitResolution.Deadlock) {
             count("deadlocks");
             exitBody(operation, false);
@@ -757,14 +759,14 @@ final class TurnWalk implements LifecycleEffects {
     private void onEnded(WalkOperation operation) {
         WalkOperation outer = (WalkOperation) operation.outer;
         if (outer != null
-                && run(operation).hasSucceeded()
-                && (run(outer).isBodyRunning() || run(outer).awaitsTransaction())) {
+                && requireRun(operation).hasSucceeded()
+                && (requireRun(outer).isBodyRunning() || requireRun(outer).awaitsTransaction())) {
             outer.nestedToRollBack.addAll(operation.nestedToRollBack);
             outer.nestedToRollBack.add(operation);
         }
-        Runnable returned = outer == null ? () -> {} : () -> onReturned(operation, outer);
-        if (operation.isAwaitingTransactionEnd || !scheduleTransactionEnd(operation, returned)) {
-            returned.run();
+        Runnable returnToOuter = outer == null ? () -> {} : () -> onReturned(operation, outer);
+        if (operation.isAwaitingTransactionEnd || !scheduleTransactionEnd(operation, returnToOuter)) {
+            returnToOuter.run();
         }
         Runnable next = operation.afterEnd;
         if (next != null) {

@@ -17,7 +17,7 @@ class TurnWalkTests {
     static final int SEEDS = Integer.getInteger("walk.seeds", 600);
 
     @Test
-    void noHistoryViolatesTheRules() {
+    void randomHistoriesSatisfyAllInvariants() {
         Long fixedSeed = Long.getLong("walk.seed");
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = fixedSeed == null ? 0 : fixedSeed;

@@ -68,7 +68,7 @@ class UnresponsiveBodiesTests {
     }
 
     @Test
-    void bodyIsAbandonedAfterGraceAndUndoneOnExit() throws Exception {
+    void bodyIsAbandonedAfterGracePeriodAndUndoneOnExit() throws Exception {
         OperationHandle<String> handle = submitUnresponsive(
                 OperationOptions.defaults().withTimeout(SECOND).withCancelGrace(SECOND));
         OperationHandle<String> next = executor.submit(Operation.of("next", context -> "next"));
@@ -123,7 +123,7 @@ class UnresponsiveBodiesTests {
     }
 
     @Test
-    void hangingRollbackHoldsTheSlotButNotTheCaller() throws Exception {
+    void hangingRollbackKeepsSlotButDoesNotBlockCaller() throws Exception {
         CountDownLatch rollbackStarted = new CountDownLatch(1);
         OperationHandle<String> handle = executor.submit(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
@@ -271,7 +271,7 @@ class UnresponsiveBodiesTests {
     }
 
     @Test
-    void closeSettlesAStageThatNeverCompletes() throws Exception {
+    void closeEndsOperationWhoseStageNeverCompletes() throws Exception {
         executor = build(new OperationExecutorBuilder()
                 .defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMillis(1))));
         CountDownLatch started = new CountDownLatch(1);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class WalkInvariants {
 
     private final TurnWalk walk;
-    private final Map<WalkOperation, WalkOperation> rollbackTarget = new HashMap<>();
+    private final Map<WalkOperation, WalkOperation> rollbackTargets = new HashMap<>();
     private final Map<WalkOperation, Boolean> ownRollbackFinished = new HashMap<>();
 
     WalkInvariants(TurnWalk walk) {
@@ -133,14 +133,14 @@ final class WalkInvariants {
      * Checks the guaranteed order: one priority level equals the aging interval, and critical operations come first.
      */
     private boolean mayComeBefore(WalkOperation first, WalkOperation other) {
-        int level = first.priority.compareTo(other.priority);
+        int levelDifference = first.priority.compareTo(other.priority);
         if (walk.rules.agingNanos() == 0
                 || first.priority == Priority.CRITICAL
                 || other.priority == Priority.CRITICAL) {
-            return level < 0 || level == 0 && first.sequence < other.sequence;
+            return levelDifference < 0 || levelDifference == 0 && first.sequence < other.sequence;
         }
         long submissionGap = first.submittedAt - other.submittedAt;
-        long bound = -(long) level * walk.rules.agingNanos();
+        long bound = -(long) levelDifference * walk.rules.agingNanos();
         return submissionGap < bound || submissionGap == bound && first.sequence < other.sequence;
     }
 
@@ -159,8 +159,8 @@ final class WalkInvariants {
     private int countOccupiedSlots(boolean nonCriticalOnly) {
         int slots = 0;
         for (WalkOperation operation : walk.startedOperations) {
-            boolean isCounted = operation.outer == null && !operation.isInLentSlot && !operation.slotReleased;
-            slots += isCounted && !(nonCriticalOnly && operation.hasCriticalSlot) ? 1 : 0;
+            boolean occupiesSlot = operation.outer == null && !operation.isInLentSlot && !operation.slotReleased;
+            slots += occupiesSlot && !(nonCriticalOnly && operation.hasCriticalSlot) ? 1 : 0;
         }
         return slots;
     }
@@ -186,7 +186,7 @@ final class WalkInvariants {
 
     void checkUndo(WalkOperation operation, Step.Undo undo) {
         WalkOperation target = (WalkOperation) undo.target();
-        rollbackTarget.put(operation, target);
+        rollbackTargets.put(operation, target);
         require(!operation.isBodyRunning, "a rollback runs while its body is still running: %s", operation);
         require(
                 operation.transaction == null || operation.attempt <= operation.options.retries(),
@@ -207,7 +207,7 @@ final class WalkInvariants {
     }
 
     WalkOperation rollbackTarget(WalkOperation operation) {
-        return Objects.requireNonNull(rollbackTarget.get(operation));
+        return Objects.requireNonNull(rollbackTargets.get(operation));
     }
 
     void onRolledBack(WalkOperation operation, WalkOperation target) {
@@ -233,9 +233,9 @@ final class WalkInvariants {
                 operation.outcome,
                 report.outcome());
         boolean hasRun = report.body() == BodyOutcome.SUCCEEDED || report.body() == BodyOutcome.FAILED;
-        boolean isCounted = operation.hasSucceeded() && !operation.isSuccessInvalidated;
+        boolean isValidSuccess = operation.hasSucceeded() && !operation.isSuccessInvalidated;
         require(
-                isCounted
+                isValidSuccess
                         || !hasRun
                         || operation.operation.rollback() == null
                         || ownRollbackFinished.containsKey(operation)
@@ -267,7 +267,8 @@ final class WalkInvariants {
 
     private static boolean dependsOn(WalkOperation operation, WalkOperation other) {
         return operation.prerequisites.values().stream()
-                .anyMatch(first -> first == other || first.settledCount == 0 && dependsOn(first, other));
+                .anyMatch(prerequisite ->
+                        prerequisite == other || prerequisite.settledCount == 0 && dependsOn(prerequisite, other));
     }
 
     boolean hasCycle(List<WalkOperation> batch) {
@@ -314,11 +315,11 @@ final class WalkInvariants {
                 .anyMatch(operation -> operation.requestedPriority != Priority.CRITICAL
                         && operation.isPending()
                         && operation.notificationCount == 0);
-        long competitors = walk.scheduler.registry.listUnstarted().stream()
+        long nonCriticalCount = walk.scheduler.registry.listUnstarted().stream()
                 .filter(turn -> ((WalkOperation) turn).requestedPriority != Priority.CRITICAL)
                 .count();
         require(
-                !hasNonCritical || competitors <= walk.rules.capacity() - walk.rules.reservedForCritical(),
+                !hasNonCritical || nonCriticalCount <= walk.rules.capacity() - walk.rules.reservedForCritical(),
                 "queue capacity reserved for critical operations was taken by a non-critical operation");
     }
 
@@ -336,10 +337,10 @@ final class WalkInvariants {
                     i,
                     walk.scheduler.registry.queue.holder("k" + i));
         }
-        require(walk.scheduler.registry.queue.keys() == 0, "a key was not released");
+        require(walk.scheduler.registry.queue.keyCount() == 0, "a key was not released");
         require(walk.scheduler.registry.active.isEmpty(), "an id is still in use");
         require(
-                walk.scheduler.registry.endedIds.size() <= walk.rules.maxRetainedIds(),
+                walk.scheduler.registry.finishedIds.size() <= walk.rules.maxRetainedIds(),
                 "more ids are remembered than the limit allows");
     }
 }

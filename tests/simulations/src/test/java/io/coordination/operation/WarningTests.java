@@ -51,11 +51,11 @@ class WarningTests {
     }
 
     private ILoggingEvent singleWarning() {
-        assertThat(otherWarnings()).hasSize(1);
-        return otherWarnings().get(0);
+        assertThat(nonSlotWarnings()).hasSize(1);
+        return nonSlotWarnings().get(0);
     }
 
-    private List<ILoggingEvent> otherWarnings() {
+    private List<ILoggingEvent> nonSlotWarnings() {
         return logAppender.list.stream()
                 .filter(warning -> !slotWarnings().contains(warning.getFormattedMessage()))
                 .toList();
@@ -135,7 +135,7 @@ class WarningTests {
 
     @Test
     void waitThatCannotLendSlotIsReported() throws Exception {
-        CompletableFuture<Thread> body = new CompletableFuture<>();
+        CompletableFuture<Thread> bodyThread = new CompletableFuture<>();
         OperationHandle<Void> outer = fixture.executor.submit(Operation.of("outer", context -> {
                     CompletableFuture<Boolean> first = fixture.executor
                             .submit(fixture.loggingOperation("one"))
@@ -143,11 +143,11 @@ class WarningTests {
                     CompletableFuture<Boolean> second = fixture.executor
                             .submit(fixture.loggingOperation("other"))
                             .result();
-                    body.complete(Thread.currentThread());
+                    bodyThread.complete(Thread.currentThread());
                     return CompletableFuture.allOf(first, second).get();
                 })
                 .withTimeout(SECOND.multipliedBy(10)));
-        while (body.get(30, TimeUnit.SECONDS).getState() != Thread.State.WAITING) {
+        while (bodyThread.get(30, TimeUnit.SECONDS).getState() != Thread.State.WAITING) {
             Thread.onSpinWait();
         }
         fixture.time.advance(SECOND.multipliedBy(5));
@@ -171,7 +171,7 @@ class WarningTests {
         fixture.time.advance(SECOND.multipliedBy(9));
         fixture.release();
         assertThat(outer.await()).isEqualTo("late");
-        assertThat(otherWarnings()).isEmpty();
+        assertThat(nonSlotWarnings()).isEmpty();
     }
 
     @Test

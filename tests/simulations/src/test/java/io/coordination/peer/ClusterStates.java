@@ -42,7 +42,7 @@ final class ClusterStates {
     private final ExplorationBounds bounds;
     private final EnvelopeTable envelopes;
     private final LocalStates[] requesters = new LocalStates[REQUESTER_COUNT];
-    private final LocalStates first;
+    private final LocalStates firstVoterStates;
     private final VoterSets[] voters = new VoterSets[VOTER_COUNT];
     private final int[] voterRenamings = new int[VOTER_COUNT];
     private final LongMap messagePositions = new LongMap();
@@ -56,9 +56,9 @@ final class ClusterStates {
         for (int i = 0; i < REQUESTER_COUNT; i++) {
             requesters[i] = new LocalStates(ExplorationBounds.REQUESTERS.get(i), bounds, envelopes);
         }
-        first = new LocalStates(ExplorationBounds.VOTERS.get(0), bounds, envelopes);
+        firstVoterStates = new LocalStates(ExplorationBounds.VOTERS.get(0), bounds, envelopes);
         // Voters that behave identically share their state sets, under the name of one of them
-        voters[0] = new VoterSets(first, !recoversByReading);
+        voters[0] = new VoterSets(firstVoterStates, !recoversByReading);
         voters[1] = recoversByReading
                 ? new VoterSets(
                         new LocalStates(ExplorationBounds.VOTERS.get(1), bounds.withCrashes(0), envelopes), false)
@@ -69,7 +69,7 @@ final class ClusterStates {
         }
     }
 
-    int[] first() {
+    int[] initialRow() {
         int[] row = new int[WIDTH];
         row[RESTARTED] = NONE;
         for (int i = 0; i < VOTER_COUNT; i++) {
@@ -79,7 +79,7 @@ final class ClusterStates {
     }
 
     LocalStates node(int nodeIndex) {
-        return nodeIndex == RESTARTED ? first : requesters[nodeIndex];
+        return nodeIndex == RESTARTED ? firstVoterStates : requesters[nodeIndex];
     }
 
     EnvelopeTable envelopes() {
@@ -124,7 +124,7 @@ final class ClusterStates {
         row[VOTERS + from] = voters[from].filter(row[VOTERS + from], sent);
     }
 
-    void sent(int[] row, int[] sent) {
+    void recordSent(int[] row, int[] sent) {
         for (int to = 0; to < VOTER_COUNT && sent.length > 0; to++) {
             int index = to;
             int[] messagesToVoter = Arrays.stream(sent)
@@ -148,7 +148,7 @@ final class ClusterStates {
     /** Restarts the first voter, which loses its memory, if that is modeled as a separate event. */
     int @Nullable [] afterRestart(int[] row, int tick) {
         LocalStates.Step step = recoversByReading && row[RESTARTED] == NONE && !voters[0].hasRestarted(row[VOTERS])
-                ? first.step(LocalStates.INITIAL_STATE, LocalStates.RESTART, tick)
+                ? firstVoterStates.step(LocalStates.INITIAL_STATE, LocalStates.RESTART, tick)
                 : null;
         if (step == null) {
             return null;
@@ -195,7 +195,7 @@ final class ClusterStates {
             other[REQUESTER + i] = requesters[i].renamed(row[REQUESTER + i], renaming);
         }
         if (row[RESTARTED] != NONE) {
-            other[RESTARTED] = first.renamed(row[RESTARTED], renaming);
+            other[RESTARTED] = firstVoterStates.renamed(row[RESTARTED], renaming);
         }
         for (int i = 0; i < VOTER_COUNT; i++) {
             other[VOTERS + EnvelopeTable.renamedVoter(i, renaming)] = row[VOTERS + i];
@@ -214,7 +214,7 @@ final class ClusterStates {
 
     /** Returns the number of distinct states of the individual nodes. */
     int nodeStateCount() {
-        return requesters[0].size() + requesters[1].size() + first.size();
+        return requesters[0].size() + requesters[1].size() + firstVoterStates.size();
     }
 
     ExplorationBounds bounds() {

@@ -37,7 +37,7 @@ final class EnvelopeTable {
     private final Map<Envelope, Integer> numbers = new HashMap<>();
     private final List<Envelope> byNumber = new ArrayList<>();
     private final List<Integer> recipients = new ArrayList<>();
-    private final LongMap renamed = new LongMap();
+    private final LongMap renamedNumbers = new LongMap();
 
     /** Creates a table for nodes that are all in the group with the given fingerprint. */
     EnvelopeTable(long fingerprint) {
@@ -48,7 +48,7 @@ final class EnvelopeTable {
         return fingerprint;
     }
 
-    int number(Envelope envelope) {
+    int intern(Envelope envelope) {
         Integer existingNumber = numbers.putIfAbsent(envelope, byNumber.size());
         if (existingNumber == null) {
             byNumber.add(envelope);
@@ -96,11 +96,11 @@ final class EnvelopeTable {
     }
 
     /** Returns the renaming that swaps two voters. */
-    static int swapRenaming(int original, int other) {
+    static int swapRenaming(int voter, int otherVoter) {
         for (int i = 0; i < RENAMING_COUNT; i++) {
-            int third = 3 - original - other;
-            if (RENAMINGS[i][original] == other && (original == other || RENAMINGS[i][third] == third)) {
-                return original == other ? IDENTITY : i;
+            int third = 3 - voter - otherVoter;
+            if (RENAMINGS[i][voter] == otherVoter && (voter == otherVoter || RENAMINGS[i][third] == third)) {
+                return voter == otherVoter ? IDENTITY : i;
             }
         }
         throw new IllegalArgumentException();
@@ -134,20 +134,20 @@ final class EnvelopeTable {
             return number;
         }
         long key = (long) number << 3 | renaming;
-        int existingNumber = renamed.get(key);
-        if (existingNumber == LongMap.NONE) {
+        int renamedNumber = renamedNumbers.get(key);
+        if (renamedNumber == LongMap.NONE) {
             Envelope original = byNumber.get(number);
-            existingNumber = number(new Envelope(
+            renamedNumber = intern(new Envelope(
                     new ProcessId(
-                            name(original.from().nodeId(), renaming),
+                            renamedNodeId(original.from().nodeId(), renaming),
                             original.from().incarnation()),
-                    name(original.to(), renaming),
+                    renamedNodeId(original.to(), renaming),
                     original.incarnation(),
                     original.fingerprint(),
                     renamed(original.message(), renaming)));
-            renamed.put(key, existingNumber);
+            renamedNumbers.put(key, renamedNumber);
         }
-        return existingNumber;
+        return renamedNumber;
     }
 
     private static PeerMessage renamed(PeerMessage message, int renaming) {
@@ -190,11 +190,12 @@ final class EnvelopeTable {
 
     private static Standing renamed(Standing standing, int renaming) {
         Map<String, Long> incarnations = new TreeMap<>();
-        standing.incarnations().forEach((node, number) -> incarnations.put(name(node, renaming), number));
+        standing.incarnations()
+                .forEach((node, incarnation) -> incarnations.put(renamedNodeId(node, renaming), incarnation));
         return new Standing(Map.copyOf(incarnations), standing.floor());
     }
 
-    private static String name(String node, int renaming) {
+    private static String renamedNodeId(String node, int renaming) {
         int position = NODES.indexOf(node);
         return position < FIRST_VOTER ? node : NODES.get(FIRST_VOTER + RENAMINGS[renaming][position - FIRST_VOTER]);
     }

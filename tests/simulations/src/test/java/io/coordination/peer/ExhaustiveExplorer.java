@@ -125,18 +125,18 @@ final class ExhaustiveExplorer {
         if (!visited.add(state)) {
             return;
         }
-        long p = heldTokenBase(state, 0);
-        long q = heldTokenBase(state, 1);
-        if (p != 0 && q != 0) {
+        long tokenBaseOfP = heldTokenBase(state, 0);
+        long tokenBaseOfQ = heldTokenBase(state, 1);
+        if (tokenBaseOfP != 0 && tokenBaseOfQ != 0) {
             violation = "two holders";
         }
-        seen.add(List.of((long) state.tick, p, q, state.token));
+        seen.add(List.of((long) state.tick, tokenBaseOfP, tokenBaseOfQ, state.token));
         frontier.push(state);
     }
 
     private long heldTokenBase(State state, int nodeIndex) {
         LocalStates node = nodes.get(nodeIndex);
-        int local = state.nodes.get(nodeIndex);
-        return node.isHeld(local, state.tick) ? node.tokenBase(local) : 0;
+        int localState = state.nodes.get(nodeIndex);
+        return node.isHeld(localState, state.tick) ? node.tokenBase(localState) : 0;
     }
 }

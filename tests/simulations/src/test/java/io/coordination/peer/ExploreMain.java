@@ -32,15 +32,15 @@ final class ExploreMain {
         System.out.printf("total: %,.0f s%n", (System.nanoTime() - startedAt) / 1e9);
         // Run sequentially, because a mutant applies to all threads
         Stream.concat(ExplorationSettings.weakened().stream(), ExplorationSettings.rarelyDetected().stream())
-                .forEach(item -> item.mutation().mutant().run(() -> exploreAndReport(item.toString(), item.bounds())));
+                .forEach(rule -> rule.mutation().mutant().run(() -> exploreAndReport(rule.toString(), rule.bounds())));
         return hasPassed;
     }
 
     private static boolean allPassed(List<Future<Boolean>> results) throws InterruptedException {
         boolean hasPassed = true;
-        for (Future<Boolean> item : results) {
+        for (Future<Boolean> result : results) {
             try {
-                hasPassed &= item.get();
+                hasPassed &= result.get();
             } catch (ExecutionException failure) {
                 throw new IllegalStateException(failure.getCause());
             }

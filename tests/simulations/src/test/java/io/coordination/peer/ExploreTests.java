@@ -46,7 +46,7 @@ class ExploreTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("weakened")
-    void weakenedRuleIsDetected(WeakenedRule weakened) {
+    void mutationIsDetected(WeakenedRule weakened) {
         ExplorationResult result =
                 weakened.mutation().mutant().run(() -> new Explorer(weakened.bounds(), Reduction.ALL).run());
         assertThat(result.violation()).isNotNull().matches(weakened.mutation().expected());
@@ -63,16 +63,16 @@ class ExploreTests {
     @Test
     @Tag("system")
     void stateSetsMatchExhaustiveEnumeration() {
-        ExhaustiveExplorer plain = new ExhaustiveExplorer(NO_TICKS);
-        plain.run();
+        ExhaustiveExplorer exhaustive = new ExhaustiveExplorer(NO_TICKS);
+        exhaustive.run();
         ExplorationResult result = explore(NO_TICKS, Reduction.NONE);
-        assertThat(result.pairs()).isEqualTo(plain.pairs());
-        assertThat(result.seen()).isEqualTo(plain.seen());
+        assertThat(result.pairs()).isEqualTo(exhaustive.pairs());
+        assertThat(result.seen()).isEqualTo(exhaustive.seen());
     }
 
     @Test
     @Tag("system")
-    void reductionsMissNoObservableState() {
+    void reductionsPreserveAllObservableStates() {
         for (ExplorationBounds bounds :
                 List.of(SHORT_LEASE, SHORT_LEASE.withTicks(0).withRecoveryMode(Recovery.Mode.READ_OR_WAIT))) {
             ExplorationResult full = explore(bounds, Reduction.NONE);

@@ -44,10 +44,10 @@ final class Explorer {
 
     private static final int[][] NO_EVENTS = {};
 
-    private final ClusterStates ensemble;
+    private final ClusterStates clusterStates;
     private final ExplorationBounds bounds;
     private final Reduction reduction;
-    private final MoveGenerator moves;
+    private final MoveGenerator moveGenerator;
     private final IntTable rows = new IntTable(WIDTH);
     private final List<int[][]> events = new ArrayList<>();
     private final Set<List<Long>> observedStates = new HashSet<>();
@@ -70,13 +70,13 @@ final class Explorer {
 
     Explorer(ExplorationBounds bounds, Reduction reduction) {
         this.bounds = bounds;
-        this.ensemble = new ClusterStates(bounds);
+        this.clusterStates = new ClusterStates(bounds);
         this.reduction = reduction;
-        this.moves = new MoveGenerator(ensemble, reduction == Reduction.NONE);
+        this.moveGenerator = new MoveGenerator(clusterStates, reduction == Reduction.NONE);
     }
 
     ExplorationResult run() {
-        add(ensemble.first(), END, TIME, NO_EVENTS);
+        add(clusterStates.initialRow(), END, TIME, NO_EVENTS);
         int begin = 0;
         boolean complete = false;
         while (exploreRows(begin)) {
@@ -91,7 +91,7 @@ final class Explorer {
             heads.clear();
             for (int row = begin; row < end && violation == null; row++) {
                 if (rows.get(row, NEXT) != COVERED) {
-                    add(ensemble.afterTick(row(row)), row, TIME, NO_EVENTS);
+                    add(clusterStates.afterTick(row(row)), row, TIME, NO_EVENTS);
                 }
             }
             begin = end;
@@ -108,8 +108,8 @@ final class Explorer {
                 losses,
                 rowsWithHolder,
                 rowsWithExpiredLease,
-                ensemble.node(ClusterStates.RESTARTED).rejoinedStateCount(),
-                ensemble.nodeStateCount(),
+                clusterStates.node(ClusterStates.RESTARTED).rejoinedStateCount(),
+                clusterStates.nodeStateCount(),
                 observedStates,
                 complete,
                 violation,
@@ -118,37 +118,37 @@ final class Explorer {
 
     /** Verifies for each node that states with equal digests behave equally. Returns the number of steps compared. */
     long verifyDigests() {
-        return (long) ensemble.node(0).verifyDigests()
-                + ensemble.node(1).verifyDigests()
-                + ensemble.node(ClusterStates.RESTARTED).verifyDigests();
+        return (long) clusterStates.node(0).verifyDigests()
+                + clusterStates.node(1).verifyDigests()
+                + clusterStates.node(ClusterStates.RESTARTED).verifyDigests();
     }
 
     private boolean exploreRows(int begin) {
-        for (int number = begin; number < rows.size() && violation == null; number++) {
-            if (rows.get(number, NEXT) != COVERED) {
-                expand(number);
+        for (int rowIndex = begin; rowIndex < rows.size() && violation == null; rowIndex++) {
+            if (rows.get(rowIndex, NEXT) != COVERED) {
+                expand(rowIndex);
             }
         }
         return violation == null;
     }
 
-    private void expand(int number) {
-        int[] row = row(number);
+    private void expand(int rowIndex) {
+        int[] row = row(rowIndex);
         for (int nodeIndex = 0; nodeIndex <= ClusterStates.RESTARTED; nodeIndex++) {
             if (nodeIndex == ClusterStates.RESTARTED && row[nodeIndex] == ClusterStates.NONE) {
-                int[] restarted = ensemble.afterRestart(row, tick);
+                int[] restarted = clusterStates.afterRestart(row, tick);
                 if (restarted != null) {
-                    add(restarted, number, nodeIndex, new int[][] {{LocalStates.RESTART}});
+                    add(restarted, rowIndex, nodeIndex, new int[][] {{LocalStates.RESTART}});
                 }
                 return;
             }
-            for (Move move : moves.of(nodeIndex, row, tick)) {
-                applyMove(move, number, nodeIndex);
+            for (Move move : moveGenerator.generate(nodeIndex, row, tick)) {
+                applyMove(move, rowIndex, nodeIndex);
             }
         }
     }
 
-    private void applyMove(Move move, int number, int nodeIndex) {
+    private void applyMove(Move move, int rowIndex, int nodeIndex) {
         if (violation != null) {
             return;
         }
@@ -164,7 +164,7 @@ final class Explorer {
             row[ClusterStates.HELD_BY] = nodeIndex + 1;
         }
         losses += move.lost() ? 1 : 0;
-        add(row, number, nodeIndex, move.events());
+        add(row, rowIndex, nodeIndex, move.events());
     }
 
     private void add(int[] found, int parent, int nodeIndex, int[][] moveEvents) {
@@ -173,7 +173,7 @@ final class Explorer {
             violation = "two holders";
         }
         int renaming = reduction == Reduction.ALL ? canonicalRenaming(found) : EnvelopeTable.IDENTITY;
-        int[] row = ensemble.renamed(found, renaming);
+        int[] row = clusterStates.renamed(found, renaming);
         int head = head(row);
         if (violation == null && isCovered(row, head)) {
             return;
@@ -189,15 +189,15 @@ final class Explorer {
     }
 
     private boolean isHolding(int[] row, int index) {
-        return ensemble.node(index).isHeld(row[ClusterStates.REQUESTER + index], tick);
+        return clusterStates.node(index).isHeld(row[ClusterStates.REQUESTER + index], tick);
     }
 
     /** Returns the renaming that produces the lexicographically smallest row. */
     private int canonicalRenaming(int[] row) {
         int canonicalRenaming = EnvelopeTable.IDENTITY;
         int[] best = row;
-        for (int renaming = 1; renaming < ensemble.renamingCount(); renaming++) {
-            int[] other = ensemble.renamed(row, renaming);
+        for (int renaming = 1; renaming < clusterStates.renamingCount(); renaming++) {
+            int[] other = clusterStates.renamed(row, renaming);
             if (Arrays.compare(other, best) < 0) {
                 best = other;
                 canonicalRenaming = renaming;
@@ -224,10 +224,10 @@ final class Explorer {
         while (current != END) {
             int after = rows.get(current, NEXT);
             int[] other = row(current);
-            if (ensemble.covers(other, row)) {
+            if (clusterStates.covers(other, row)) {
                 return true;
             }
-            if (ensemble.covers(row, other)) {
+            if (clusterStates.covers(row, other)) {
                 if (before == END) {
                     heads.set(head, after);
                 } else {
@@ -244,11 +244,11 @@ final class Explorer {
 
     private void collectStatistics(int begin, int end) {
         pairs += heads.size();
-        for (int number = begin; number < end; number++) {
-            if (rows.get(number, NEXT) != COVERED) {
-                int[] row = row(number);
+        for (int rowIndex = begin; rowIndex < end; rowIndex++) {
+            if (rows.get(rowIndex, NEXT) != COVERED) {
+                int[] row = row(rowIndex);
                 retainedRows++;
-                states += ensemble.combinationCount(row);
+                states += clusterStates.combinationCount(row);
                 rowsWithHolder += isHolding(row, 0) || isHolding(row, 1) ? 1 : 0;
                 rowsWithExpiredLease += hasEnded(row, 0) || hasEnded(row, 1) ? 1 : 0;
                 observedStates.add(
@@ -258,16 +258,16 @@ final class Explorer {
     }
 
     private boolean hasEnded(int[] row, int index) {
-        return ensemble.node(index).tenure(row[index]) != 0 && !isHolding(row, index);
+        return clusterStates.node(index).tenure(row[index]) != 0 && !isHolding(row, index);
     }
 
     private long tokenBase(int[] row, int index) {
-        return isHolding(row, index) ? ensemble.node(index).tokenBase(row[index]) : 0;
+        return isHolding(row, index) ? clusterStates.node(index).tokenBase(row[index]) : 0;
     }
 
-    private int[] row(int number) {
+    private int[] row(int rowIndex) {
         int[] row = new int[ClusterStates.WIDTH];
-        rows.copy(number, row);
+        rows.copy(rowIndex, row);
         return row;
     }
 
@@ -281,7 +281,7 @@ final class Explorer {
             rowPath.add(0, current);
         }
         List<String> lines = new ArrayList<>();
-        int naming = EnvelopeTable.IDENTITY;
+        int renaming = EnvelopeTable.IDENTITY;
         int time = 0;
         for (int current : rowPath.subList(1, rowPath.size())) {
             int nodeIndex = rows.get(current, NODE);
@@ -289,21 +289,22 @@ final class Explorer {
                 lines.add("tick " + ++time);
             }
             for (int[] event : events.get(rows.get(current, EVENTS))) {
-                lines.add(describe(nodeIndex, event[0], naming));
+                lines.add(describe(nodeIndex, event[0], renaming));
             }
-            naming = EnvelopeTable.compose(EnvelopeTable.inverse(rows.get(current, RENAMING)), naming);
+            renaming = EnvelopeTable.compose(EnvelopeTable.inverse(rows.get(current, RENAMING)), renaming);
         }
         return lines;
     }
 
-    private String describe(int nodeIndex, int event, int naming) {
+    private String describe(int nodeIndex, int event, int renaming) {
         String name = nodeIndex == ClusterStates.RESTARTED
                 ? ExplorationBounds.VOTERS.get(0)
                 : ExplorationBounds.REQUESTERS.get(nodeIndex);
         if (event < 0) {
             return name + " " + LocalStates.EVENT_DESCRIPTIONS.get(-1 - event);
         }
-        Envelope envelope = ensemble.envelopes().get(ensemble.envelopes().renamed(event, naming));
+        Envelope envelope =
+                clusterStates.envelopes().get(clusterStates.envelopes().renamed(event, renaming));
         return name + " receives from " + envelope.from() + " " + envelope.message();
     }
 }

@@ -48,7 +48,7 @@ final class LiveNode {
 
     private PeerNode start(Recovery.Mode recoveryMode, int tick) {
         ProcessId self = process();
-        PeerContext membership = PeerContext.of(self, group, times, (to, incarnation, message) -> {
+        PeerContext context = PeerContext.of(self, group, times, (to, incarnation, message) -> {
             // Drop release confirmations, because no grant depends on them. PeerSimulation tests their delivery under
             // faults.
             if (!(message instanceof PeerMessage.OfVoter response && response.confirmsFree())) {
@@ -61,7 +61,7 @@ final class LiveNode {
             }
         });
         return new PeerNode(
-                membership,
+                context,
                 clock,
                 recoveryMode,
                 Ceiling.unbounded(),
@@ -152,8 +152,8 @@ final class LiveNode {
     long heldAtTicks() {
         Claim claim = node.requester().claim(SEAT);
         long heldAtTicks = 0;
-        for (int at = 0; claim != null && at <= bounds.ticks(); at++) {
-            heldAtTicks |= PeerInternals.isHeld(claim, ExplorationBounds.at(at)) ? 1L << at : 0;
+        for (int tick = 0; claim != null && tick <= bounds.ticks(); tick++) {
+            heldAtTicks |= PeerInternals.isHeld(claim, ExplorationBounds.at(tick)) ? 1L << tick : 0;
         }
         return heldAtTicks;
     }
@@ -171,7 +171,7 @@ final class LiveNode {
     /** Returns the messages that the node has sent since the last call. */
     int[] takeSent() {
         int[] numbers = sentEnvelopes.stream()
-                .mapToInt(envelopes::number)
+                .mapToInt(envelopes::intern)
                 .sorted()
                 .distinct()
                 .toArray();

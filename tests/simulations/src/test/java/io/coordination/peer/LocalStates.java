@@ -68,7 +68,7 @@ final class LocalStates {
     private final ExplorationBounds bounds;
     private final EnvelopeTable envelopes;
     private final Map<StateDigest.Value, Integer> numbers = new HashMap<>();
-    private final List<KnownState> known = new ArrayList<>();
+    private final List<KnownState> knownStates = new ArrayList<>();
 
     /**
      * For states that were reached on several paths, the last such path: the previous state, the event and the tick.
@@ -78,7 +78,7 @@ final class LocalStates {
     private final LongMap stepPositions = new LongMap();
     private final Map<List<Integer>, Integer> stepNumbers = new HashMap<>();
     private final List<Step> steps = new ArrayList<>();
-    private final LongMap renamed = new LongMap();
+    private final LongMap renamedStates = new LongMap();
     private @Nullable LiveNode cachedNode;
     private int cachedNodeState;
 
@@ -86,7 +86,7 @@ final class LocalStates {
         this.name = name;
         this.bounds = bounds;
         this.envelopes = envelopes;
-        number(createNode(), -1, TICK, 0);
+        intern(createNode(), -1, TICK, 0);
     }
 
     /** Returns the step, or null if the event is impossible in this state or exceeds the bounds. */
@@ -110,29 +110,29 @@ final class LocalStates {
             return state;
         }
         long key = (long) state << 3 | renaming;
-        int known = renamed.get(key);
-        if (known == LongMap.NONE) {
-            KnownState entry = this.known.get(state);
+        int renamedState = renamedStates.get(key);
+        if (renamedState == LongMap.NONE) {
+            KnownState entry = this.knownStates.get(state);
             int event = entry.event < 0 ? entry.event : envelopes.renamed(entry.event, renaming);
             Step step = step(renamed(entry.before, renaming), event, entry.tick);
             if (step == null) {
                 throw new IllegalStateException("the behavior of " + name + " depends on the names of the voters");
             }
-            known = step.next();
-            renamed.put(key, known);
+            renamedState = step.next();
+            renamedStates.put(key, renamedState);
         }
-        return known;
+        return renamedState;
     }
 
     // ---- Observable properties of a state
 
     boolean isHeld(int state, int tick) {
-        return (known.get(state).heldAt >> tick & 1) != 0;
+        return (knownStates.get(state).heldAt >> tick & 1) != 0;
     }
 
     /** Returns the fencing token base of the lease that is currently held, or of the pending request. */
     long tokenBase(int state) {
-        return known.get(state).tokenBase;
+        return knownStates.get(state).tokenBase;
     }
 
     /**
@@ -140,26 +140,26 @@ final class LocalStates {
      * held.
      */
     long tenure(int state) {
-        return known.get(state).tenure;
+        return knownStates.get(state).tenure;
     }
 
     boolean hasJoined(int state) {
-        return known.get(state).hasJoined;
+        return knownStates.get(state).hasJoined;
     }
 
     boolean hasRestarted(int state) {
-        return known.get(state).hasRestarted;
+        return knownStates.get(state).hasRestarted;
     }
 
     /** Returns the number of states in which the voter has restarted and votes again. */
     long rejoinedStateCount() {
-        return known.stream()
+        return knownStates.stream()
                 .filter(entry -> entry.hasJoined && entry.hasRestarted)
                 .count();
     }
 
     int size() {
-        return known.size();
+        return knownStates.size();
     }
 
     /**
@@ -176,7 +176,7 @@ final class LocalStates {
             int state = (int) (key >> EVENT_BITS + TICK_BITS);
             int[] path = alternativePaths.get(state);
             if (path != null && path[2] <= tick) {
-                LiveNode live = live(path[0]);
+                LiveNode live = replay(path[0]);
                 live.apply(path[1], path[2]);
                 live.takeSent();
                 boolean isPossible = live.apply(event, tick);
@@ -197,8 +197,8 @@ final class LocalStates {
 
     private List<Integer> eventsLeadingTo(int state) {
         List<Integer> events = new ArrayList<>();
-        for (int current = state; current != INITIAL_STATE; current = known.get(current).before) {
-            events.add(0, known.get(current).event);
+        for (int current = state; current != INITIAL_STATE; current = knownStates.get(current).before) {
+            events.add(0, knownStates.get(current).event);
         }
         return events;
     }
@@ -206,13 +206,13 @@ final class LocalStates {
     // ---- Steps
 
     private int computeStep(int state, int event, int tick) {
-        LiveNode live = cachedNode != null && cachedNodeState == state ? cachedNode : live(state);
+        LiveNode live = cachedNode != null && cachedNodeState == state ? cachedNode : replay(state);
         cachedNode = null;
         live.takeSent();
         if (!live.apply(event, tick)) {
             return 0;
         }
-        int next = number(live, state, event, tick);
+        int next = intern(live, state, event, tick);
         // Most events change nothing, so keep the node to avoid replaying its history for the next event
         cachedNode = live;
         cachedNodeState = next;
@@ -225,11 +225,11 @@ final class LocalStates {
         });
     }
 
-    private LiveNode live(int state) {
+    private LiveNode replay(int state) {
         LiveNode live = createNode();
         Deque<KnownState> history = new ArrayDeque<>();
-        for (int current = state; current != INITIAL_STATE; current = known.get(current).before) {
-            history.push(known.get(current));
+        for (int current = state; current != INITIAL_STATE; current = knownStates.get(current).before) {
+            history.push(knownStates.get(current));
         }
         history.forEach(entry -> live.apply(entry.event, entry.tick));
         live.takeSent();
@@ -240,11 +240,11 @@ final class LocalStates {
         return new LiveNode(name, bounds, envelopes);
     }
 
-    private int number(LiveNode live, int before, int event, int tick) {
+    private int intern(LiveNode live, int before, int event, int tick) {
         StateDigest.Value digest = live.digest();
-        Integer number = numbers.putIfAbsent(digest, known.size());
+        Integer number = numbers.putIfAbsent(digest, knownStates.size());
         if (number == null) {
-            known.add(new KnownState(
+            knownStates.add(new KnownState(
                     before,
                     event,
                     tick,
@@ -253,7 +253,7 @@ final class LocalStates {
                     live.tenure(),
                     live.hasJoined(),
                     live.hasRestarted()));
-            return known.size() - 1;
+            return knownStates.size() - 1;
         }
         if (number != before && number != INITIAL_STATE) {
             alternativePaths.put(number, new int[] {before, event, tick});

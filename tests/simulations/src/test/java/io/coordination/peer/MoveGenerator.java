@@ -41,9 +41,9 @@ final class MoveGenerator {
     /** A group of events that have the same effect on a node. */
     private record Event(int from, Step step, boolean isSilent, List<Integer> messages) {}
 
-    private final ClusterStates ensemble;
+    private final ClusterStates clusterStates;
     private final boolean storesSilentEvents;
-    private final List<SilentRow> silent = new ArrayList<>();
+    private final List<SilentRow> silentQueue = new ArrayList<>();
 
     /** The silent rows, keyed by the state of the node. */
     private final Map<Integer, List<int[]>> silentRows = new HashMap<>();
@@ -58,22 +58,22 @@ final class MoveGenerator {
      *
      * @param storesSilentEvents whether every event, including a silent one, is a separate move
      */
-    MoveGenerator(ClusterStates ensemble, boolean storesSilentEvents) {
-        this.ensemble = ensemble;
+    MoveGenerator(ClusterStates clusterStates, boolean storesSilentEvents) {
+        this.clusterStates = clusterStates;
         this.storesSilentEvents = storesSilentEvents;
-        this.node = ensemble.node(0);
+        this.node = clusterStates.node(0);
     }
 
-    List<Move> of(int index, int[] row, int now) {
+    List<Move> generate(int index, int[] row, int currentTick) {
         nodeIndex = index;
-        node = ensemble.node(index);
-        tick = now;
+        node = clusterStates.node(index);
+        tick = currentTick;
         moves = new ArrayList<>();
-        silent.clear();
+        silentQueue.clear();
         silentRows.clear();
-        silent.add(new SilentRow(row, new int[0][]));
-        for (int i = 0; i < silent.size(); i++) {
-            expand(silent.get(i));
+        silentQueue.add(new SilentRow(row, new int[0][]));
+        for (int i = 0; i < silentQueue.size(); i++) {
+            expand(silentQueue.get(i));
         }
         return moves;
     }
@@ -85,7 +85,7 @@ final class MoveGenerator {
             add(events, localState, ClusterStates.NONE, event);
         }
         for (int from = 0; from < ExplorationBounds.VOTERS.size(); from++) {
-            for (int message : ensemble.messages(current.row, from, nodeIndex)) {
+            for (int message : clusterStates.messages(current.row, from, nodeIndex)) {
                 add(events, localState, from, message);
             }
         }
@@ -118,21 +118,21 @@ final class MoveGenerator {
         int[] messages = event.messages.stream().mapToInt(Integer::intValue).toArray();
         int[][] events = Arrays.copyOf(current.events, current.events.length + 1);
         events[current.events.length] = messages;
-        if (!event.isSilent && canBePostponed(silent.get(0).row[nodeIndex], events, step)) {
+        if (!event.isSilent && canBePostponed(silentQueue.get(0).row[nodeIndex], events, step)) {
             return;
         }
         int[] next = current.row.clone();
         next[nodeIndex] = step.next();
         if (event.from != ClusterStates.NONE) {
-            ensemble.recordArrival(next, event.from, messages);
+            clusterStates.recordArrival(next, event.from, messages);
         }
         if (event.isSilent) {
             addSilent(next, events);
             return;
         }
-        ensemble.sent(next, step.sent());
+        clusterStates.recordSent(next, step.sent());
         if (nodeIndex == ClusterStates.RESTARTED && node.hasJoined(step.next())) {
-            ensemble.rejoin(next);
+            clusterStates.rejoin(next);
         }
         long before = node.tenure(current.row[nodeIndex]);
         long after = node.tenure(step.next());
@@ -141,14 +141,14 @@ final class MoveGenerator {
     }
 
     private void addSilent(int[] next, int[][] events) {
-        List<int[]> same = silentRows.computeIfAbsent(next[nodeIndex], key -> new ArrayList<>(1));
-        for (int[] other : same) {
-            if (ensemble.coversVoters(other, next)) {
+        List<int[]> rowsWithSameState = silentRows.computeIfAbsent(next[nodeIndex], key -> new ArrayList<>(1));
+        for (int[] other : rowsWithSameState) {
+            if (clusterStates.coversVoters(other, next)) {
                 return;
             }
         }
-        same.add(next);
-        silent.add(new SilentRow(next, events));
+        rowsWithSameState.add(next);
+        silentQueue.add(new SilentRow(next, events));
     }
 
     private boolean isSilent(int localState, Step step) {
@@ -159,18 +159,18 @@ final class MoveGenerator {
     }
 
     private boolean isCommutativeWithTick(int localState, Step step, int event) {
-        return tick == ensemble.bounds().ticks() || isSame(step, node.step(localState, event, tick + 1));
+        return tick == clusterStates.bounds().ticks() || isSame(step, node.step(localState, event, tick + 1));
     }
 
     /** Whether one of the preceding silent events could equally happen after the non-silent event. */
-    private boolean canBePostponed(int first, int[][] events, Step step) {
+    private boolean canBePostponed(int initialState, int[][] events, Step step) {
         int last = events.length - 1;
         for (int skipped = 0; skipped < last; skipped++) {
-            int localState = stateWithout(first, events, skipped);
-            Step move = localState == ClusterStates.NONE ? null : step(localState, events[last]);
-            if (move != null && Arrays.equals(move.sent(), step.sent())) {
-                Step after = step(move.next(), events[skipped]);
-                if (after != null && after.next() == step.next() && isSilent(move.next(), after)) {
+            int localState = stateWithout(initialState, events, skipped);
+            Step reorderedStep = localState == ClusterStates.NONE ? null : step(localState, events[last]);
+            if (reorderedStep != null && Arrays.equals(reorderedStep.sent(), step.sent())) {
+                Step after = step(reorderedStep.next(), events[skipped]);
+                if (after != null && after.next() == step.next() && isSilent(reorderedStep.next(), after)) {
                     return true;
                 }
             }
@@ -178,8 +178,8 @@ final class MoveGenerator {
         return false;
     }
 
-    private int stateWithout(int first, int[][] events, int skipped) {
-        int localState = first;
+    private int stateWithout(int initialState, int[][] events, int skipped) {
+        int localState = initialState;
         for (int i = 0; i < events.length - 1; i++) {
             if (i != skipped) {
                 Step candidate = step(localState, events[i]);
@@ -198,12 +198,12 @@ final class MoveGenerator {
 
     /** Returns the step that all given events cause in this state, or null if their effects differ. */
     private @Nullable Step step(int localState, int[] messages) {
-        Step same = node.step(localState, messages[0], tick);
-        for (int candidate : messages) {
-            if (same != null && !isSame(same, node.step(localState, candidate, tick))) {
+        Step firstStep = node.step(localState, messages[0], tick);
+        for (int message : messages) {
+            if (firstStep != null && !isSame(firstStep, node.step(localState, message, tick))) {
                 return null;
             }
         }
-        return same;
+        return firstStep;
     }
 }

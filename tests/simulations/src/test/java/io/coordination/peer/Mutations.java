@@ -145,13 +145,13 @@ final class Mutations {
                         WAITING,
                         Mutant.of(
                                 Claim.class,
-                                "echoes.get(quorum() - 1)",
+                                "requestStamps.get(quorum() - 1)",
                                 "new Moment(requests.lastStamp, $0.micros() + (requests.lastStamp - $0.nanos()) / 1_000)")),
                 common(
                         "R3 grants from before its FREE count",
                         ANY_SAFETY_VIOLATION,
                         WAITING,
-                        Mutant.of(Claim.class, "echo.nanos() > lastReleaseStamp", "true")
+                        Mutant.of(Claim.class, "requestStamp.nanos() > lastReleaseStamp", "true")
                                 .and(
                                         Claim.class,
                                         "isNewGrant(Vote vote, long incarnation, Grant grant) {",
@@ -160,7 +160,7 @@ final class Mutations {
                         "R3 grants from before its yield count",
                         ANY_SAFETY_VIOLATION,
                         WAITING,
-                        Mutant.of(Claim.class, "echo.nanos() >= vote.yieldedAt", "true")
+                        Mutant.of(Claim.class, "requestStamp.nanos() >= vote.yieldedAt", "true")
                                 .and(
                                         Claim.class,
                                         "isNewGrant(Vote vote, long incarnation, Grant grant) {",
@@ -242,7 +242,10 @@ final class Mutations {
                         ANY_SAFETY_VIOLATION,
                         WAITING,
                         Mutant.of(Recovery.class, "+ context.times().quarantine()", "$0 - PeerWalk.NANOS_PER_TICK")
-                                .and(Recovery.class, ">= context.times().quarantine()", "$0 - PeerWalk.NANOS_PER_TICK")),
+                                .and(
+                                        Recovery.class,
+                                        ">= context.times().quarantine()",
+                                        "$0 - PeerWalk.NANOS_PER_TICK")),
                 rare(
                         "S7 the floor is not the wall clock",
                         TOKEN_NOT_INCREASING,

@@ -29,7 +29,7 @@ class PeerMembershipTests {
     private static final List<String> VOTERS = List.of("a", "b", "c");
 
     private final VirtualTime time = new VirtualTime();
-    private final Map<String, PeerLeaseStore> members = new HashMap<>();
+    private final Map<String, PeerLeaseStore> stores = new HashMap<>();
     private final List<AcquireAnswer> acquireResponses = new ArrayList<>();
 
     @Test
@@ -55,27 +55,27 @@ class PeerMembershipTests {
     @Test
     void refusalIsClearedOnceVoterAcceptsAgain() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
-        PeerLeaseStore member = start("p", group(VOTERS), 1);
+        PeerLeaseStore store = start("p", group(VOTERS), 1);
         time.advance(MAX_GRANT.multipliedBy(2));
-        acquire(member, "p", 1, MAX_GRANT.multipliedBy(5));
-        assertThat(member.refusals().get("a")).contains("exceeds the maximum of PT2S");
-        member.release(SEAT, ticket("p", 1), answer -> {});
-        assertThat(member.refusals()).as("after the confirmations").containsOnlyKeys(VOTERS);
-        acquire(member, "p", 1, MAX_GRANT);
+        acquire(store, "p", 1, MAX_GRANT.multipliedBy(5));
+        assertThat(store.refusals().get("a")).contains("exceeds the maximum of PT2S");
+        store.release(SEAT, ticket("p", 1), answer -> {});
+        assertThat(store.refusals()).as("after the confirmations").containsOnlyKeys(VOTERS);
+        acquire(store, "p", 1, MAX_GRANT);
         assertThat(acquireResponses.get(acquireResponses.size() - 1)).isInstanceOf(AcquireAnswer.Granted.class);
-        assertThat(member.refusals()).isEmpty();
+        assertThat(store.refusals()).isEmpty();
     }
 
     @Test
     void voterRejectsTicketOfAnotherProcess() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
-        PeerLeaseStore member = start("p", group(VOTERS), 1);
+        PeerLeaseStore store = start("p", group(VOTERS), 1);
         time.advance(MAX_GRANT.multipliedBy(2));
         PeerMessage foreignTicketRequest =
                 new Ask(SEAT, time.now(), ticket("q", 1), time.now().micros(), MAX_GRANT, false, false);
         deliver(new Envelope(
                 new ProcessId("p", 1), "a", Envelope.ANY, group(VOTERS).fingerprint(), foreignTicketRequest));
-        assertThat(member.refusals().get("a")).contains("a ticket of q/1");
+        assertThat(store.refusals().get("a")).contains("a ticket of q/1");
     }
 
     @Test
@@ -110,29 +110,29 @@ class PeerMembershipTests {
     @Test
     void leaseHeldAcrossSuspensionIsNotGrantedAgainLocally() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
-        PeerLeaseStore member = start("p", group(VOTERS), 1);
+        PeerLeaseStore store = start("p", group(VOTERS), 1);
         time.advance(MAX_GRANT.multipliedBy(2));
-        acquire(member, "p", 1, MAX_GRANT);
+        acquire(store, "p", 1, MAX_GRANT);
         time.suspend(Duration.ofMillis(1_500));
         Ticket otherTicket = new Ticket(2_000_000, new ProcessId("p", 1));
-        member.acquire(
+        store.acquire(
                 new LeaseRequest(SEAT, otherTicket, MAX_GRANT, new Holder(otherTicket.owner(), "test"), time.now()),
                 acquireResponses::add);
         assertThat(acquireResponses.get(1)).isInstanceOf(AcquireAnswer.Busy.class);
-        assertThat(member.claims()).isEqualTo(1);
+        assertThat(store.claims()).isEqualTo(1);
         List<RenewAnswer> renewResponses = new ArrayList<>();
-        member.renew(request("p", 1, MAX_GRANT), renewResponses::add);
+        store.renew(request("p", 1, MAX_GRANT), renewResponses::add);
         assertThat(renewResponses).containsExactly(new RenewAnswer.NotHeld());
-        assertThat(member.claims()).isZero();
+        assertThat(store.claims()).isZero();
     }
 
     @Test
     void closedStoreReportsShutdown() {
-        PeerLeaseStore member = start("p", group(VOTERS), 1);
-        member.close();
-        acquire(member, "p", 1, MAX_GRANT);
+        PeerLeaseStore store = start("p", group(VOTERS), 1);
+        store.close();
+        acquire(store, "p", 1, MAX_GRANT);
         List<RenewAnswer> renewResponses = new ArrayList<>();
-        member.renew(request("p", 1, MAX_GRANT), renewResponses::add);
+        store.renew(request("p", 1, MAX_GRANT), renewResponses::add);
         assertThat(acquireResponses)
                 .singleElement()
                 .isInstanceOfSatisfying(
@@ -171,7 +171,7 @@ class PeerMembershipTests {
     void voterReportsDiskFailureAndRecovers() {
         boolean[] diskWorks = {false};
         for (String voter : VOTERS) {
-            PeerLeaseStore member = builder(voter, group(VOTERS), 1)
+            PeerLeaseStore store = builder(voter, group(VOTERS), 1)
                     .tokenCeiling(new TokenCeiling() {
                         @Override
                         public long stored() {
@@ -186,8 +186,8 @@ class PeerMembershipTests {
                         }
                     })
                     .build();
-            members.put(voter, member);
-            member.start();
+            stores.put(voter, store);
+            store.start();
         }
         PeerLeaseStore requester = start("p", group(VOTERS), 1);
         time.advance(MAX_GRANT.multipliedBy(2));
@@ -204,10 +204,10 @@ class PeerMembershipTests {
     }
 
     private PeerLeaseStore start(String node, PeerGroup group, long incarnation) {
-        PeerLeaseStore member = builder(node, group, incarnation).build();
-        members.put(node, member);
-        member.start();
-        return member;
+        PeerLeaseStore store = builder(node, group, incarnation).build();
+        stores.put(node, store);
+        store.start();
+        return store;
     }
 
     private PeerLeaseStoreBuilder builder(String node, PeerGroup group, long incarnation) {
@@ -215,14 +215,14 @@ class PeerMembershipTests {
     }
 
     private void deliver(Envelope envelope) {
-        PeerLeaseStore recipient = members.get(envelope.to());
+        PeerLeaseStore recipient = stores.get(envelope.to());
         if (recipient != null) {
             recipient.receive(envelope);
         }
     }
 
-    private void acquire(PeerLeaseStore member, String node, long incarnation, Duration lease) {
-        member.acquire(request(node, incarnation, lease), acquireResponses::add);
+    private void acquire(PeerLeaseStore store, String node, long incarnation, Duration lease) {
+        store.acquire(request(node, incarnation, lease), acquireResponses::add);
     }
 
     private LeaseRequest request(String node, long incarnation, Duration lease) {

@@ -17,7 +17,7 @@ class PeerMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("common")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         Violation violation = mutation.mutant()
                 .run(() -> WalkSearch.search(
                         0, PeerWalkTests.SEEDS, mutation.setting(), mutation.healInterval(), new TreeMap<>()));

@@ -249,7 +249,7 @@ final class PeerScript {
                     clock,
                     mode,
                     disk == null ? Ceiling.unbounded() : disk.ceiling(),
-                    hinted -> {},
+                    resource -> {},
                     now());
             node.tick(now());
         }

@@ -102,7 +102,7 @@ final class PeerWalk {
     void run(int steps) {
         members.forEach(Member::start);
         for (int i = 0; i < steps; i++) {
-            event();
+            performRandomEvent();
             checkInvariants();
         }
     }
@@ -119,9 +119,9 @@ final class PeerWalk {
                 .forEach(Member::start);
         members.forEach(member -> member.served = false);
         members.forEach(Member::acquire);
-        long end = tick + setting.maxFaultFreeTicks();
+        long deadlineTick = tick + setting.maxFaultFreeTicks();
         while (!members.stream().allMatch(Member::isServed) || !isDrained()) {
-            if (tick > end) {
+            if (tick > deadlineTick) {
                 throw new PeerViolation("an instance was not served, or state remains, after the faults have stopped: "
                         + members.stream().map(Member::describe).toList());
             }
@@ -147,7 +147,7 @@ final class PeerWalk {
                                         || member.node.voter().size() == 0));
     }
 
-    private void event() {
+    private void performRandomEvent() {
         Member member = members.get(activeMemberIndexes[random.nextInt(activeMemberIndexes.length)]);
         if (random.nextInt(1_000) < rolloutWeight) {
             rollOut();
@@ -169,13 +169,13 @@ final class PeerWalk {
         } else if (roll < 975) {
             member.tick();
         } else if (roll < 975 + crashWeight) {
-            Member other = members.get(random.nextInt(members.size()));
-            if (other.node == null) {
-                other.start();
+            Member target = members.get(random.nextInt(members.size()));
+            if (target.node == null) {
+                target.start();
             } else if (setting.has(Feature.SNAPSHOTS) && random.nextInt(2) == 0) {
-                other.restoreSnapshot();
+                target.restoreSnapshot();
             } else {
-                other.crash();
+                target.crash();
             }
         }
     }
@@ -267,7 +267,7 @@ final class PeerWalk {
                 throw new PeerViolation("two holders: " + holder + " and " + member);
             }
             holder = member;
-            requireExclusion(member, claim);
+            checkExclusion(member, claim);
             if (claim.tokenBase < lastToken || claim.tokenBase == lastToken && claim != member.lastSeenClaim) {
                 throw new PeerViolation("the token does not rise: " + claim.tokenBase + " after " + lastToken);
             }
@@ -285,7 +285,7 @@ final class PeerWalk {
      * Checks that every voter whose grant the holder relies on still blocks other requesters, unless that voter has
      * lost its state since.
      */
-    private void requireExclusion(Member holder, Claim claim) {
+    private void checkExclusion(Member holder, Claim claim) {
         for (Member member : members) {
             Voter voter = member.node == null ? null : member.node.voter();
             if (voter == null || !voter.isVoting() || !holder.group.isVoter(member.name)) {
@@ -306,7 +306,7 @@ final class PeerWalk {
         }
     }
 
-    private void send(ProcessId from, String to, long run, long fingerprint, PeerMessage message) {
+    private void send(ProcessId from, String to, long recipientIncarnation, long fingerprint, PeerMessage message) {
         // Skip release confirmations, because they would use up the limited steps of a walk. PeerSimulation delivers
         // them under faults.
         if (!faultsStopped && message instanceof PeerMessage.OfVoter answer && answer.confirmsFree()) {
@@ -315,7 +315,7 @@ final class PeerWalk {
         if (!faultsStopped && messages.size() >= MAX_MESSAGES) {
             messages.remove(random.nextInt(messages.size()));
         }
-        messages.add(new Envelope(from, to, run, fingerprint, message));
+        messages.add(new Envelope(from, to, recipientIncarnation, fingerprint, message));
     }
 
     private void count(String event) {
@@ -372,7 +372,7 @@ final class PeerWalk {
         }
 
         Moment correctedNow() {
-            return node == null ? now() : node.corrected(now());
+            return node == null ? now() : node.addSuspendedTime(now());
         }
 
         /** Returns whether this instance was started with the current list of voters. */
@@ -415,9 +415,9 @@ final class PeerWalk {
             }
             disk.crash();
             PeerNode created = new PeerNode(
-                    PeerContext.of(self, group, times, (to, run, message) -> {
+                    PeerContext.of(self, group, times, (to, recipientIncarnation, message) -> {
                         if (!isMuted) {
-                            send(self, to, run, fingerprint, message);
+                            send(self, to, recipientIncarnation, fingerprint, message);
                         }
                     }),
                     clock,

@@ -19,7 +19,7 @@ final class PeerWalkSetting {
     private int overlongTicks;
     private int clockTicks = 3;
     private int excessSkewTicks;
-    private List<Feature> with = List.of();
+    private List<Feature> enabledFeatures = List.of();
 
     private PeerWalkSetting(String expression, Recovery.Mode mode) {
         this.expression = expression;
@@ -63,7 +63,7 @@ final class PeerWalkSetting {
         copy.overlongTicks = overlongTicks;
         copy.clockTicks = clockTicks;
         copy.excessSkewTicks = excessSkewTicks;
-        copy.with = with;
+        copy.enabledFeatures = enabledFeatures;
         change.accept(copy);
         return copy;
     }
@@ -97,9 +97,10 @@ final class PeerWalkSetting {
     }
 
     PeerWalkSetting with(Feature feature) {
-        List<Feature> features = new ArrayList<>(with);
+        List<Feature> features = new ArrayList<>(enabledFeatures);
         features.add(feature);
-        return copyWith("with(PeerWalkSetting.Feature." + feature + ")", copy -> copy.with = List.copyOf(features));
+        return copyWith(
+                "with(PeerWalkSetting.Feature." + feature + ")", copy -> copy.enabledFeatures = List.copyOf(features));
     }
 
     Recovery.Mode mode() {
@@ -123,7 +124,7 @@ final class PeerWalkSetting {
     }
 
     boolean has(Feature feature) {
-        return with.contains(feature);
+        return enabledFeatures.contains(feature);
     }
 
     /** Returns all instances that ever vote, followed by those that never do. */
@@ -147,8 +148,8 @@ final class PeerWalkSetting {
     PeerGroup group(List<String> voterNames) {
         return new PeerGroup(
                 voterNames,
-                Duration.ofNanos(ticks(leaseTicks)),
-                Duration.ofNanos(ticks(Math.max(1, clockTicks))),
+                Duration.ofNanos(ticksToNanos(leaseTicks)),
+                Duration.ofNanos(ticksToNanos(Math.max(1, clockTicks))),
                 workers > 0);
     }
 
@@ -158,13 +159,13 @@ final class PeerWalkSetting {
      */
     PeerTimes times() {
         return new PeerTimes(
-                ticks(leaseTicks),
-                ticks(Math.max(1, clockTicks)),
+                ticksToNanos(leaseTicks),
+                ticksToNanos(Math.max(1, clockTicks)),
                 1_000,
                 PeerWalk.NANOS_PER_TICK - 100,
-                ticks(2),
-                ticks(2),
-                ticks(4));
+                ticksToNanos(2),
+                ticksToNanos(2),
+                ticksToNanos(4));
     }
 
     int maxFaultFreeTicks() {
@@ -184,7 +185,7 @@ final class PeerWalkSetting {
         return voterNames;
     }
 
-    private static long ticks(int count) {
+    private static long ticksToNanos(int count) {
         return count * PeerWalk.NANOS_PER_TICK;
     }
 }

@@ -22,7 +22,7 @@ class PeerWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("settings")
-    void noInterleavingBreaksTheRules(String name, PeerWalkSetting setting) {
+    void noInterleavingViolatesInvariants(String name, PeerWalkSetting setting) {
         Map<String, Integer> counts = new TreeMap<>();
         Violation violation = WalkSearch.search(0, SEEDS, setting, WalkSearch.FAULT_FREE_PHASE_INTERVAL, counts);
         assertThat(violation)

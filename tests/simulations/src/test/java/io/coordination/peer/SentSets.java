@@ -34,22 +34,22 @@ final class SentSets {
     private final LongMap inclusions = new LongMap();
 
     SentSets() {
-        number(new long[0]);
+        intern(new long[0]);
     }
 
     /**
      * Returns the id of the set with the given envelopes added.
      *
-     * @param step the unique id of the step that adds them
+     * @param stepId the unique id of the step that adds them
      */
-    int with(int set, int step, int[] otherValues) {
-        if (otherValues.length == 0) {
+    int with(int set, int stepId, int[] addedEnvelopes) {
+        if (addedEnvelopes.length == 0) {
             return set;
         }
-        long key = (long) set << 32 | step;
+        long key = (long) set << 32 | stepId;
         int union = unions.get(key);
         if (union == LongMap.NONE) {
-            union = number(with(sets.get(set), Arrays.stream(otherValues)));
+            union = intern(with(sets.get(set), Arrays.stream(addedEnvelopes)));
             unions.put(key, union);
         }
         return union;
@@ -61,10 +61,10 @@ final class SentSets {
         return bit != null && bit / 64 < words.length && (words[bit / 64] >> bit % 64 & 1) != 0;
     }
 
-    boolean includes(int set, int other) {
-        return set == other
-                || other == EMPTY
-                || inclusions.computeIfAbsent(set, other, () -> isSubset(sets.get(other), sets.get(set)));
+    boolean includes(int set, int subset) {
+        return set == subset
+                || subset == EMPTY
+                || inclusions.computeIfAbsent(set, subset, () -> isSubset(sets.get(subset), sets.get(set)));
     }
 
     /** Returns the envelopes in the union of the given sets, sorted. */
@@ -83,17 +83,17 @@ final class SentSets {
                 .toArray();
     }
 
-    private static boolean isSubset(long[] subset, long[] otherValues) {
+    private static boolean isSubset(long[] subset, long[] superset) {
         for (int i = 0; i < subset.length; i++) {
-            if ((subset[i] & ~(i < otherValues.length ? otherValues[i] : 0)) != 0) {
+            if ((subset[i] & ~(i < superset.length ? superset[i] : 0)) != 0) {
                 return false;
             }
         }
         return true;
     }
 
-    private long[] with(long[] words, IntStream otherValues) {
-        int[] bits = otherValues.map(this::bit).toArray();
+    private long[] with(long[] words, IntStream addedEnvelopes) {
+        int[] bits = addedEnvelopes.map(this::bitIndexOf).toArray();
         int highest = Arrays.stream(bits).max().orElse(0);
         long[] union = Arrays.copyOf(words, Math.max(words.length, highest / 64 + 1));
         for (int bit : bits) {
@@ -102,16 +102,16 @@ final class SentSets {
         return union;
     }
 
-    private int number(long[] words) {
-        Integer number = idsByBits.putIfAbsent(new Bits(words), sets.size());
-        if (number == null) {
+    private int intern(long[] words) {
+        Integer existingId = idsByBits.putIfAbsent(new Bits(words), sets.size());
+        if (existingId == null) {
             sets.add(words);
             return sets.size() - 1;
         }
-        return number;
+        return existingId;
     }
 
-    private int bit(int envelope) {
+    private int bitIndexOf(int envelope) {
         Integer bit = bitByEnvelope.putIfAbsent(envelope, envelopes.size());
         if (bit == null) {
             envelopes.add(envelope);

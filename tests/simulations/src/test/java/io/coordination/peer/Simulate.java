@@ -95,15 +95,15 @@ public final class Simulate {
         System.out.printf("| rule removed | found | walks until found, median of 5 |%n|---|---|---:|%n");
         for (Mutation mutation : Mutations.all().toList()) {
             long[] walksNeeded = new long[5];
-            @Nullable String label = null;
+            @Nullable String violationKind = null;
             for (int i = 0; i < walksNeeded.length; i++) {
                 long start = i * seedCount;
                 Violation firstViolation = mutation.mutant()
                         .run(() ->
                                 search(start, seedCount, mutation.setting(), mutation.healInterval(), new TreeMap<>()));
                 walksNeeded[i] = firstViolation == null ? Long.MAX_VALUE : firstViolation.seed() - start;
-                label = firstViolation == null
-                        ? label
+                violationKind = firstViolation == null
+                        ? violationKind
                         : firstViolation.message().replaceAll("[:,].*", "");
                 if (firstViolation == null && i == 0) {
                     break;
@@ -113,27 +113,33 @@ public final class Simulate {
             System.out.printf(
                     "| %s | %s | %s |%n",
                     mutation.rule(),
-                    label == null ? "not in " + seedCount + " walks" : label,
-                    label == null || walksNeeded[2] == Long.MAX_VALUE ? "-" : String.format("%,d", walksNeeded[2] + 1));
+                    violationKind == null ? "not in " + seedCount + " walks" : violationKind,
+                    violationKind == null || walksNeeded[2] == Long.MAX_VALUE
+                            ? "-"
+                            : String.format("%,d", walksNeeded[2] + 1));
         }
     }
 
     private @Nullable Violation search(
-            long firstSeed, long seedCount, PeerWalkSetting setting, int healsOneIn, Map<String, Integer> counts)
+            long firstSeed,
+            long seedCount,
+            PeerWalkSetting setting,
+            int faultFreePhaseInterval,
+            Map<String, Integer> counts)
             throws InterruptedException {
         int parallelism = Runtime.getRuntime().availableProcessors();
-        for (long startedAt = firstSeed;
-                startedAt < firstSeed + seedCount;
-                startedAt += (long) parallelism * BATCH_SIZE) {
+        for (long roundFirstSeed = firstSeed;
+                roundFirstSeed < firstSeed + seedCount;
+                roundFirstSeed += (long) parallelism * BATCH_SIZE) {
             List<Future<@Nullable Violation>> batches = new ArrayList<>();
             List<Map<String, Integer>> countsPerBatch = new ArrayList<>();
             for (int i = 0; i < parallelism; i++) {
-                long start = startedAt + (long) i * BATCH_SIZE;
+                long start = roundFirstSeed + (long) i * BATCH_SIZE;
                 long batchSize = Math.min(BATCH_SIZE, firstSeed + seedCount - start);
                 Map<String, Integer> batchCounts = new TreeMap<>();
                 countsPerBatch.add(batchCounts);
-                batches.add(
-                        executor.submit(() -> WalkSearch.search(start, batchSize, setting, healsOneIn, batchCounts)));
+                batches.add(executor.submit(
+                        () -> WalkSearch.search(start, batchSize, setting, faultFreePhaseInterval, batchCounts)));
             }
             Violation firstViolation = null;
             for (Future<@Nullable Violation> batch : batches) {

@@ -46,7 +46,7 @@ final class StateDigest {
      * when the attempt would be abandoned and which request blocks it.
      */
     private static final Set<String> ATTEMPT_FIELDS =
-            Set.of("PendingReplies.calledAt", "Vote.queued", "Vote.behindEarlier");
+            Set.of("PendingReplies.calledAt", "Vote.onQueued", "Vote.behindEarlier");
 
     private static final int NULL_MARKER = 1;
     private static final int VISITED_MARKER = 2;
@@ -105,7 +105,7 @@ final class StateDigest {
     private record NamedField(Field field, String name) {
 
         @Nullable
-        Object of(Object target) {
+        Object valueIn(Object target) {
             try {
                 return field.get(target);
             } catch (IllegalAccessException e) {
@@ -124,9 +124,10 @@ final class StateDigest {
         long highSum = 0;
         long lowSum = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            StateDigest current = new StateDigest(visited).add(entry.getKey()).add(entry.getValue());
-            highSum += current.high;
-            lowSum += current.low;
+            StateDigest entryDigest =
+                    new StateDigest(visited).add(entry.getKey()).add(entry.getValue());
+            highSum += entryDigest.high;
+            lowSum += entryDigest.low;
         }
         mix(map.size());
         high ^= highSum;
@@ -153,7 +154,7 @@ final class StateDigest {
         }
         for (NamedField namedField : relevantFields) {
             if (ignored.isEmpty() || !ignored.contains(namedField.name)) {
-                add(namedField.of(value));
+                add(namedField.valueIn(value));
             }
         }
     }
@@ -162,7 +163,7 @@ final class StateDigest {
     private void ignoreStaleFields(Claim claim, List<NamedField> relevantFields) {
         for (NamedField namedField : relevantFields) {
             String name = namedField.name;
-            Object value = namedField.of(claim);
+            Object value = namedField.valueIn(claim);
             if (value instanceof PendingReplies replies && !replies.isAcquisitionPending()) {
                 ignored.addAll(ATTEMPT_FIELDS);
             } else if (name.equals("Claim.collected") && Boolean.TRUE.equals(value)) {

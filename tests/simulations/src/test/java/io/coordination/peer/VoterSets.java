@@ -27,15 +27,15 @@ final class VoterSets {
      * @param inputs all messages ever sent to the voter, sorted
      */
     @SuppressWarnings("ArrayRecordComponent") // arrays save memory, and there are many instances
-    private record Value(int tick, boolean isTerminated, int[] inputs, long[] states) {
+    private record StateSet(int tick, boolean isTerminated, int[] inputs, long[] states) {
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Value value
-                    && tick == value.tick
-                    && isTerminated == value.isTerminated
-                    && Arrays.equals(inputs, value.inputs)
-                    && Arrays.equals(states, value.states);
+            return other instanceof StateSet stateSet
+                    && tick == stateSet.tick
+                    && isTerminated == stateSet.isTerminated
+                    && Arrays.equals(inputs, stateSet.inputs)
+                    && Arrays.equals(states, stateSet.states);
         }
 
         @Override
@@ -50,15 +50,15 @@ final class VoterSets {
     private final LocalStates voter;
     private final boolean restarts;
     private final SentSets sent = new SentSets();
-    private final Map<Value, Integer> numbers = new HashMap<>();
-    private final List<Value> sets = new ArrayList<>();
-    private final List<int[]> messages = new ArrayList<>();
+    private final Map<StateSet, Integer> idsBySet = new HashMap<>();
+    private final List<StateSet> sets = new ArrayList<>();
+    private final List<int[]> envelopesBySet = new ArrayList<>();
     private final Map<List<Integer>, Integer> additionCache = new HashMap<>();
     private final Map<List<Integer>, Integer> filterCache = new HashMap<>();
     private final LongMap tickCache = new LongMap();
     private final LongMap restartCache = new LongMap();
     private final LongMap successorCache = new LongMap();
-    private final LongMap covers = new LongMap();
+    private final LongMap coverCache = new LongMap();
 
     /**
      * Creates the sets.
@@ -75,18 +75,18 @@ final class VoterSets {
     }
 
     /** Returns the set after further messages have been sent to the voter. */
-    int add(int set, int[] other) {
-        List<Integer> key = key(set, other);
+    int add(int set, int[] newInputs) {
+        List<Integer> key = key(set, newInputs);
         Integer result = additionCache.get(key);
         if (result == null) {
-            Value value = sets.get(set);
-            int[] inputs = IntStream.concat(Arrays.stream(value.inputs), Arrays.stream(other))
+            StateSet stateSet = sets.get(set);
+            int[] inputs = IntStream.concat(Arrays.stream(stateSet.inputs), Arrays.stream(newInputs))
                     .sorted()
                     .distinct()
                     .toArray();
-            result = value.isTerminated
-                    ? number(new Value(value.tick, true, inputs, value.states))
-                    : closure(value.tick, inputs, value.states);
+            result = stateSet.isTerminated
+                    ? intern(new StateSet(stateSet.tick, true, inputs, stateSet.states))
+                    : closure(stateSet.tick, inputs, stateSet.states);
             additionCache.put(key, result);
         }
         return result;
@@ -97,11 +97,12 @@ final class VoterSets {
         List<Integer> key = key(set, envelopes);
         Integer result = filterCache.get(key);
         if (result == null) {
-            Value value = sets.get(set);
-            long[] remaining = Arrays.stream(value.states)
-                    .filter(state -> Arrays.stream(envelopes).anyMatch(item -> sent.contains(sentOf(state), item)))
+            StateSet stateSet = sets.get(set);
+            long[] remaining = Arrays.stream(stateSet.states)
+                    .filter(state ->
+                            Arrays.stream(envelopes).anyMatch(envelope -> sent.contains(sentOf(state), envelope)))
                     .toArray();
-            result = number(new Value(value.tick, value.isTerminated, value.inputs, remaining));
+            result = intern(new StateSet(stateSet.tick, stateSet.isTerminated, stateSet.inputs, remaining));
             filterCache.put(key, result);
         }
         return result;
@@ -110,10 +111,10 @@ final class VoterSets {
     int tick(int set) {
         int result = tickCache.get(set);
         if (result == LongMap.NONE) {
-            Value value = sets.get(set);
-            result = value.isTerminated
-                    ? number(new Value(value.tick + 1, true, value.inputs, value.states))
-                    : closure(value.tick + 1, value.inputs, value.states);
+            StateSet stateSet = sets.get(set);
+            result = stateSet.isTerminated
+                    ? intern(new StateSet(stateSet.tick + 1, true, stateSet.inputs, stateSet.states))
+                    : closure(stateSet.tick + 1, stateSet.inputs, stateSet.states);
             tickCache.put(set, result);
         }
         return result;
@@ -123,27 +124,27 @@ final class VoterSets {
     int restart(int set) {
         int result = restartCache.get(set);
         if (result == LongMap.NONE) {
-            Value value = sets.get(set);
+            StateSet stateSet = sets.get(set);
             MaximalStates maximal = new MaximalStates();
-            for (long state : value.states) {
+            for (long state : stateSet.states) {
                 maximal.add(TERMINATED, sentOf(state));
             }
-            result = number(new Value(value.tick, true, value.inputs, maximal.states()));
+            result = intern(new StateSet(stateSet.tick, true, stateSet.inputs, maximal.states()));
             restartCache.put(set, result);
         }
         return result;
     }
 
     /** Replaces the voter with a successor in the given state. */
-    int replaceWithSuccessor(int set, int local) {
-        long key = (long) set << 32 | local;
+    int replaceWithSuccessor(int set, int localState) {
+        long key = (long) set << 32 | localState;
         int result = successorCache.get(key);
         if (result == LongMap.NONE) {
-            Value value = sets.get(set);
-            long[] states = Arrays.stream(value.states)
-                    .map(state -> state(local, sentOf(state)))
+            StateSet stateSet = sets.get(set);
+            long[] states = Arrays.stream(stateSet.states)
+                    .map(state -> state(localState, sentOf(state)))
                     .toArray();
-            result = closure(value.tick, value.inputs, states);
+            result = closure(stateSet.tick, stateSet.inputs, states);
             successorCache.put(key, result);
         }
         return result;
@@ -153,12 +154,12 @@ final class VoterSets {
 
     /** Returns the envelopes that the voter may have sent. */
     int[] messages(int set) {
-        return messages.get(set);
+        return envelopesBySet.get(set);
     }
 
     boolean hasRestarted(int set) {
-        int local = localOf(sets.get(set).states[0]);
-        return local == TERMINATED || voter.hasRestarted(local);
+        int localState = localOf(sets.get(set).states[0]);
+        return localState == TERMINATED || voter.hasRestarted(localState);
     }
 
     /** Returns the number of states that the voter can be in. */
@@ -172,26 +173,27 @@ final class VoterSets {
 
     /** Returns whether every behavior that is possible from the other set is also possible from this set. */
     boolean covers(int set, int other) {
-        return set == other || covers.computeIfAbsent(set, other, () -> computeCovers(sets.get(other), sets.get(set)));
+        return set == other
+                || coverCache.computeIfAbsent(set, other, () -> computeCovers(sets.get(other), sets.get(set)));
     }
 
     // ---- steps
 
-    private boolean computeCovers(Value subset, Value other) {
-        if (subset.isTerminated != other.isTerminated
-                || subset.tick != other.tick
-                || !isSubset(subset.inputs, other.inputs)) {
+    private boolean computeCovers(StateSet subset, StateSet superset) {
+        if (subset.isTerminated != superset.isTerminated
+                || subset.tick != superset.tick
+                || !isSubset(subset.inputs, superset.inputs)) {
             return false;
         }
         int from = 0;
         for (long state : subset.states) {
-            int local = localOf(state);
-            while (from < other.states.length && localOf(other.states[from]) < local) {
+            int localState = localOf(state);
+            while (from < superset.states.length && localOf(superset.states[from]) < localState) {
                 from++;
             }
             boolean found = false;
-            for (int i = from; !found && i < other.states.length && localOf(other.states[i]) == local; i++) {
-                found = sent.includes(sentOf(other.states[i]), sentOf(state));
+            for (int i = from; !found && i < superset.states.length && localOf(superset.states[i]) == localState; i++) {
+                found = sent.includes(sentOf(superset.states[i]), sentOf(state));
             }
             if (!found) {
                 return false;
@@ -203,19 +205,19 @@ final class VoterSets {
     private static List<Integer> key(int set, int[] envelopes) {
         List<Integer> key = new ArrayList<>(1 + envelopes.length);
         key.add(set);
-        for (int item : envelopes) {
-            key.add(item);
+        for (int envelope : envelopes) {
+            key.add(envelope);
         }
         return key;
     }
 
-    private static boolean isSubset(int[] subset, int[] other) {
+    private static boolean isSubset(int[] subset, int[] superset) {
         int index = 0;
-        for (int item : subset) {
-            while (index < other.length && other[index] < item) {
+        for (int element : subset) {
+            while (index < superset.length && superset[index] < element) {
                 index++;
             }
-            if (index == other.length || other[index] != item) {
+            if (index == superset.length || superset[index] != element) {
                 return false;
             }
         }
@@ -240,29 +242,29 @@ final class VoterSets {
                 }
             }
         }
-        return number(new Value(tick, false, inputs, maximal.states()));
+        return intern(new StateSet(tick, false, inputs, maximal.states()));
     }
 
     private void apply(MaximalStates maximal, long state, int event, int tick) {
-        int local = localOf(state);
-        Step step = voter.step(local, event, tick);
-        if (step != null && !step.isNoOp(local)) {
+        int localState = localOf(state);
+        Step step = voter.step(localState, event, tick);
+        if (step != null && !step.isNoOp(localState)) {
             maximal.add(step.next(), sent.with(sentOf(state), step.number(), step.sent()));
         }
     }
 
-    private int number(Value value) {
-        Integer number = numbers.putIfAbsent(value, sets.size());
-        if (number == null) {
-            sets.add(value);
-            messages.add(sent.unionOf(Arrays.stream(value.states).mapToInt(VoterSets::sentOf)));
+    private int intern(StateSet stateSet) {
+        Integer existingId = idsBySet.putIfAbsent(stateSet, sets.size());
+        if (existingId == null) {
+            sets.add(stateSet);
+            envelopesBySet.add(sent.unionOf(Arrays.stream(stateSet.states).mapToInt(VoterSets::sentOf)));
             return sets.size() - 1;
         }
-        return number;
+        return existingId;
     }
 
-    private static long state(int local, int sent) {
-        return (long) local << 32 | sent;
+    private static long state(int localState, int sent) {
+        return (long) localState << 32 | sent;
     }
 
     private static int localOf(long state) {
@@ -279,16 +281,16 @@ final class VoterSets {
         private final Map<Integer, List<Integer>> sentSetsByState = new HashMap<>();
         private final ArrayDeque<Long> frontier = new ArrayDeque<>();
 
-        void add(int local, int other) {
-            List<Integer> known = sentSetsByState.computeIfAbsent(local, key -> new ArrayList<>(1));
-            for (int item : known) {
-                if (sent.includes(item, other)) {
+        void add(int localState, int sentSet) {
+            List<Integer> known = sentSetsByState.computeIfAbsent(localState, key -> new ArrayList<>(1));
+            for (int knownSet : known) {
+                if (sent.includes(knownSet, sentSet)) {
                     return;
                 }
             }
-            known.removeIf(item -> sent.includes(other, item));
-            known.add(other);
-            frontier.push(state(local, other));
+            known.removeIf(knownSet -> sent.includes(sentSet, knownSet));
+            known.add(sentSet);
+            frontier.push(state(localState, sentSet));
         }
 
         boolean contains(long state) {
@@ -297,7 +299,8 @@ final class VoterSets {
 
         long[] states() {
             return sentSetsByState.entrySet().stream()
-                    .flatMapToLong(entry -> entry.getValue().stream().mapToLong(item -> state(entry.getKey(), item)))
+                    .flatMapToLong(
+                            entry -> entry.getValue().stream().mapToLong(sentSet -> state(entry.getKey(), sentSet)))
                     .sorted()
                     .toArray();
         }

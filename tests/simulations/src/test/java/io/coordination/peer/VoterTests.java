@@ -96,7 +96,7 @@ class VoterTests {
                     .isInstanceOfSatisfying(
                             Refused.class,
                             refused -> assertThat(refused.reason()).contains("full"));
-            assertThat(record().waiterCount()).isEqualTo(VoterRecord.MAX_QUEUE_LENGTH);
+            assertThat(seatRecord().waiterCount()).isEqualTo(VoterRecord.MAX_QUEUE_LENGTH);
         }
         fixture.advance(1);
         assertThat(fixture.request("waiter-1", SEAT, 1, 2, false))
@@ -147,7 +147,7 @@ class VoterTests {
         assertThat(reported).isEqualTo(granted);
     }
 
-    private VoterRecord record() {
+    private VoterRecord seatRecord() {
         VoterRecord record = fixture.voter.record(SEAT);
         assertThat(record).isNotNull();
         return record;

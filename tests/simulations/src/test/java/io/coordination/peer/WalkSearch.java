@@ -27,7 +27,7 @@ final class WalkSearch {
         /** Reruns the walk to get its trace, and appends a test that fails until the rules are fixed. */
         String describe(PeerWalkSetting setting) {
             PeerWalk walk = new PeerWalk(seed, setting, new TreeMap<>(), true);
-            violation(walk, true);
+            findViolation(walk, true);
             return "Seed " + seed + " in " + setting + ": " + message + "\n" + walk.trace()
                     + "\n@Test\nvoid seed" + seed + "IsSafe() {\n    assertThat(WalkSearch.search(" + seed + ", 1, "
                     + setting
@@ -42,7 +42,8 @@ final class WalkSearch {
             int faultFreePhaseInterval,
             Map<String, Integer> counts) {
         for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
-            String message = violation(new PeerWalk(seed, setting, counts, false), seed % faultFreePhaseInterval == 0);
+            String message =
+                    findViolation(new PeerWalk(seed, setting, counts, false), seed % faultFreePhaseInterval == 0);
             if (message != null) {
                 return new Violation(seed, message);
             }
@@ -50,7 +51,7 @@ final class WalkSearch {
         return null;
     }
 
-    private static @Nullable String violation(PeerWalk walk, boolean hasFaultFreePhase) {
+    private static @Nullable String findViolation(PeerWalk walk, boolean hasFaultFreePhase) {
         try {
             walk.run(STEPS);
             if (hasFaultFreePhase) {

@@ -149,7 +149,7 @@ class WitnessTests {
     }
 
     @Test
-    void requestOvertakingItsReleaseJumpsTheQueue() {
+    void requestThatOvertakesItsReleaseSkipsQueue() {
         assertServedWithout(
                 "V6 an owner keeps what it gave back", RECOVERY_BY_WAITING.withLeaseTicks(30), "p", peers -> {
                     acquireWhileQWaits(peers);
@@ -297,7 +297,7 @@ class WitnessTests {
     }
 
     @Test
-    void voterReadsFromTooFewOthers() {
+    void voterRecoversFromTooFewResponses() {
         assertTwoHoldersWithout("S3 one answer less", RECOVERY_BY_READING, peers -> {
             acquireWithVotesOfAAndB(peers);
             peers.restart("a");
@@ -307,7 +307,7 @@ class WitnessTests {
     }
 
     @Test
-    void voterDiscardsLeasesItReads() {
+    void recoveringVoterIgnoresReportedLeases() {
         assertTwoHoldersWithout("S4 leases are not adopted", RECOVERY_BY_READING, peers -> {
             acquireWithVotesOfAAndB(peers);
             peers.restart("a");
@@ -318,7 +318,7 @@ class WitnessTests {
     }
 
     @Test
-    void voterDiscardsFloorsItReads() {
+    void recoveringVoterIgnoresReportedFloors() {
         assertTokenDecreasesWithout("S4 floors are not adopted", RECOVERY_BY_READING.withClockTicks(9), peers -> {
             peers.setClockAhead("p", 9);
             acquireWithVotesOfAAndB(peers);
@@ -371,7 +371,7 @@ class WitnessTests {
     }
 
     @Test
-    void twoRestartedVotersVouchForEachOther() {
+    void twoRestartedVotersRecoverFromEachOther() {
         assertTwoHoldersWithout("S2 recovering voters answer like others", RECOVERY_BY_READING, peers -> {
             acquireWithVotesOfAAndB(peers);
             peers.restart("a");
@@ -430,7 +430,7 @@ class WitnessTests {
     // ---- changes to the list of voters
 
     @Test
-    void voterReadsFromNewListAndMissesEarlierGrant() {
+    void recoveryFromNewVoterListMissesEarlierGrant() {
         assertTwoHoldersWithout("C2 a changed list is read from", VOTER_LIST_ROLLOUT, peers -> {
             acquireUnderPreviousList(peers);
             peers.rollOut("c", "a", "b", "c", "d");
@@ -513,8 +513,8 @@ class WitnessTests {
             peers.restart("b");
             peers.restart("c");
             peers.advance(4);
-            for (String first : new String[] {"b", "c"}) {
-                peers.tick(first);
+            for (String voter : new String[] {"b", "c"}) {
+                peers.tick(voter);
             }
             peers.exchangeMessages("b", "c");
             peers.exchangeMessages("a", "b");

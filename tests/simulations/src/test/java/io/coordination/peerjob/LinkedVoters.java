@@ -105,11 +105,11 @@ final class LinkedVoters {
     }
 
     /** Makes a blocking call on another thread, and advances the time only while that thread is waiting. */
-    private <T> T call(String node, Function<PeerJobStore, T> call) {
+    private <T> T call(String node, Function<PeerJobStore, T> action) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
-                result.complete(call.apply(store(node)));
+                result.complete(action.apply(store(node)));
             } catch (RuntimeException failure) {
                 result.completeExceptionally(failure);
             }

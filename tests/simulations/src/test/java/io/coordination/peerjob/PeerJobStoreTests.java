@@ -90,7 +90,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void minorityFailsAndNamesTheReachableVoters() {
+    void callWithoutMajorityFailsAndListsReachableVoters() {
         cluster.start("a", "b", "c");
         write("a", 0);
         cluster.network.unplug("a");
@@ -138,7 +138,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void jobsKeepRunningDuringAnUpdateOfOutdatedVoters() {
+    void jobsKeepRunningDuringRollingUpgrade() {
         cluster.startOutdated("b", "c");
         cluster.start("a");
         assertThat(write("a", 0)).isTrue();
@@ -180,7 +180,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void allInstancesFollowTheMedianClockOfTheVoters() {
+    void instancesUseMedianOfVoterClocks() {
         cluster.clockOffsets.putAll(
                 Map.of("a", Duration.ofMinutes(-3), "c", Duration.ofMinutes(4), "worker", Duration.ofMinutes(2)));
         cluster.start("a", "b", "c", "worker");
@@ -211,7 +211,7 @@ class PeerJobStoreTests {
     void fullVoterRejectsNewJobsButServesExistingOnes() {
         cluster.start("a", "b", "c");
         write("a", 0);
-        List<Change> changes = jobNames(Replica.MAXIMUM_JOBS - 1).stream()
+        List<Change> changes = jobNames(Replica.MAX_JOBS - 1).stream()
                 .map(job -> new Change(job, 0, new Row(1, ""), ""))
                 .toList();
         cluster.replace("a", changes);

@@ -39,7 +39,7 @@ class ProposalTests {
         respond(write, ABSENT, ABSENT);
         respond(write, ABSENT, ABSENT);
         StoredJob latest = write.createRequest(0, 0).job();
-        for (int version = 1; version <= StoredJob.MAXIMUM_WRITES; version++) {
+        for (int version = 1; version <= StoredJob.MAX_WRITES; version++) {
             latest = latest.withChange(change(version), latest.accepted() + 1);
         }
 

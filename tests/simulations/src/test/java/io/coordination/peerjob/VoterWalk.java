@@ -93,9 +93,10 @@ final class VoterWalk {
 
     private void restart(Node node) {
         if (voters.stream().allMatch(voter -> node(voter).hasVoted)) {
-            Node next = new Node(node.id.nodeId(), node.id.incarnation() + 1);
-            nodes.put(node.id.nodeId(), next);
-            next.step(started -> started.onReceived(next.id, new Bundle(Map.of(), List.of()), next.now()));
+            Node restarted = new Node(node.id.nodeId(), node.id.incarnation() + 1);
+            nodes.put(node.id.nodeId(), restarted);
+            restarted.step(
+                    started -> started.onReceived(restarted.id, new Bundle(Map.of(), List.of()), restarted.now()));
             restarts++;
         }
     }

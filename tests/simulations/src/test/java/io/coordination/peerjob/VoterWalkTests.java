@@ -19,7 +19,7 @@ class VoterWalkTests {
     private static final String LOST_UPDATE = "two writers.*|a stale read.*|a confirmed change is lost";
 
     @Test
-    void versionsHaveOneWriterAndNoChangeIsLost() {
+    void concurrentUpdatesAreNeverLost() {
         Long fixedSeed = Long.getLong("walk.seed");
         List<VoterWalk> walks = new ArrayList<>();
         (fixedSeed == null ? LongStream.range(0, Integer.getInteger("walk.seeds", 200)) : LongStream.of(fixedSeed))
@@ -70,13 +70,13 @@ class VoterWalkTests {
     @Tag("mutations")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(2_000, seed -> new VoterWalk(seed).run());
     }
 
     @Tag("mutations")
     @Test
-    void witnessDetectsCopiedContentCountedAsChosen() {
+    void targetedTestDetectsCopiedContentMutation() {
         Mutant mutant = Mutant.of(Proposal.class, "&& job.promised() == job.accepted()", "");
         new Mutation("copied content counts as chosen", "a read returned content that was not chosen", mutant)
                 .assertDetectedWithin(1, seed -> new ProposalTests().copiedContentDoesNotCountAsChosen());

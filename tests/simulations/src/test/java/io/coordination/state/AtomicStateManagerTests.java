@@ -59,10 +59,10 @@ class AtomicStateManagerTests {
      * Starts a machine that moves from "a" to "b" on the event "go", and returns on "back". The customizer configures
      * the "go" transition.
      */
-    private AtomicStateManager<String, String> start(UnaryOperator<TransitionBuilder<String, String>> go) {
+    private AtomicStateManager<String, String> start(UnaryOperator<TransitionBuilder<String, String>> customizer) {
         AtomicStateManager<String, String> machine = managers.start(StateDefinition.<String, String>named("thing")
                 .initial("a")
-                .transition("a", "b", transition -> go.apply(transition.on("go")))
+                .transition("a", "b", transition -> customizer.apply(transition.on("go")))
                 .transition("b", "a", transition -> transition.on("back"))
                 .internal("b", transition -> transition.on("inspect").then("inspect", context -> log.add("inspected")))
                 .build());
@@ -83,29 +83,30 @@ class AtomicStateManagerTests {
     @Test
     void stateChangesAfterAllActionsHaveCompleted() throws Exception {
         List<String> seen = new ArrayList<>();
-        List<AtomicStateManager<String, String>> self = new ArrayList<>();
-        self.add(start(go -> go.then("act", context -> seen.add(self.get(0).state() + " " + context.to()))));
+        List<AtomicStateManager<String, String>> machineHolder = new ArrayList<>();
+        machineHolder.add(start(transition ->
+                transition.then("act", context -> seen.add(machineHolder.get(0).state() + " " + context.to()))));
 
-        TransitionResult<String> result = self.get(0).fire("go");
+        TransitionResult<String> result = machineHolder.get(0).fire("go");
 
         assertThat(result).isEqualTo(new TransitionResult<>(TransitionStatus.COMMITTED, "a", "b", 1, null, List.of()));
         assertThat(seen).containsExactly("a b");
         assertThat(log).containsExactly("a > b, 1");
-        assertThat(self.get(0).fire("inspect").status()).isEqualTo(TransitionStatus.INTERNAL);
-        assertThat(self.get(0).transitionTo("b").status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
-        assertThat(self.get(0).fire("back").version()).isEqualTo(2);
+        assertThat(machineHolder.get(0).fire("inspect").status()).isEqualTo(TransitionStatus.INTERNAL);
+        assertThat(machineHolder.get(0).transitionTo("b").status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
+        assertThat(machineHolder.get(0).fire("back").version()).isEqualTo(2);
         assertThat(log).containsExactly("a > b, 1", "inspected", "b > a, 2");
     }
 
     @Test
     void actionsAreUndoneInReverseIfALaterOneFails() throws Exception {
-        AtomicStateManager<String, String> machine =
-                start(go -> go.then("one", loggingAction("one"), loggingAction("undo one"))
-                        .then("two", loggingAction("two"), failingAction("stuck"))
-                        .then("three", context -> {
-                            context.onRollback(loggingAction("undo part of three"));
-                            throw new IOException("broken");
-                        }));
+        AtomicStateManager<String, String> machine = start(transition -> transition
+                .then("one", loggingAction("one"), loggingAction("undo one"))
+                .then("two", loggingAction("two"), failingAction("stuck"))
+                .then("three", context -> {
+                    context.onRollback(loggingAction("undo part of three"));
+                    throw new IOException("broken");
+                }));
 
         TransitionResult<String> result = machine.fire("go");
 
@@ -126,13 +127,13 @@ class AtomicStateManagerTests {
 
     @Test
     void throwingOrMutatingGuardIsAnError() throws Exception {
-        AtomicStateManager<String, String> rejecting = start(go -> go.when("never", context -> false));
-        AtomicStateManager<String, String> broken = start(go -> go.when("?", context -> {
+        AtomicStateManager<String, String> rejecting = start(transition -> transition.when("never", context -> false));
+        AtomicStateManager<String, String> broken = start(transition -> transition.when("?", context -> {
             throw new IOException("guard failed");
         }));
         List<AtomicStateManager<String, String>> mutating = new ArrayList<>();
-        mutating.add(start(
-                go -> go.when("mutating", context -> mutating.get(0).fire("go").isDone())));
+        mutating.add(start(transition -> transition.when(
+                "mutating", context -> mutating.get(0).fire("go").isDone())));
 
         assertThat(rejecting.fire("go").status()).isEqualTo(TransitionStatus.GUARD_REJECTED);
         assertThat(rejecting.canFire("go")).isFalse();
@@ -146,7 +147,7 @@ class AtomicStateManagerTests {
 
     @Test
     void nestedRequestsAreDeferredAndCyclesAreStopped() throws Exception {
-        AtomicStateManager<String, String> machine = start(go -> go);
+        AtomicStateManager<String, String> machine = start(transition -> transition);
         List<TransitionStatus> nestedStatuses = new ArrayList<>();
         Object unused = machine.watch((before, now) -> {
             try {
@@ -169,7 +170,7 @@ class AtomicStateManagerTests {
 
     @Test
     void failingListenerDoesNotAffectOthers() throws Exception {
-        AtomicStateManager<String, String> machine = start(go -> go);
+        AtomicStateManager<String, String> machine = start(transition -> transition);
         Object first = machine.watch((before, now) -> {
             throw new AssertionError("on purpose");
         });
@@ -185,7 +186,8 @@ class AtomicStateManagerTests {
     void timeoutIsReportedBeforeRollbackCompletes() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
-        AtomicStateManager<String, String> machine = start(go -> go.within(SECOND)
+        AtomicStateManager<String, String> machine = start(transition -> transition
+                .within(SECOND)
                 .then(
                         "block",
                         context -> {
@@ -220,7 +222,7 @@ class AtomicStateManagerTests {
     void requestIsRejectedWhenTooManyAreWaiting() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
-        AtomicStateManager<String, String> machine = start(go -> go.then("block", context -> {
+        AtomicStateManager<String, String> machine = start(transition -> transition.then("block", context -> {
             entered.countDown();
             release.await();
         }));
@@ -248,7 +250,7 @@ class AtomicStateManagerTests {
     void waitingRequestIsRejectedOnClose() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
-        AtomicStateManager<String, String> machine = start(go -> go.then("block", context -> {
+        AtomicStateManager<String, String> machine = start(transition -> transition.then("block", context -> {
             entered.countDown();
             release.await();
         }));
@@ -268,12 +270,12 @@ class AtomicStateManagerTests {
     }
 
     @Test
-    void mutualRequestsOnOneThreadDoNotDeadlock() throws Exception {
+    void machinesThatTriggerEachOtherDoNotDeadlock() throws Exception {
         List<AtomicStateManager<String, String>> pair = new ArrayList<>();
-        pair.add(start(go -> go.then(
+        pair.add(start(transition -> transition.then(
                 "fire the other",
                 context -> log.add("other: " + pair.get(1).fire("go").status()))));
-        pair.add(start(go -> go.then(
+        pair.add(start(transition -> transition.then(
                 "fire back",
                 context -> log.add("back: " + pair.get(0).fire("back").status()))));
 
@@ -285,7 +287,7 @@ class AtomicStateManagerTests {
 
     @Test
     void undefinedStatesAndEventsAreNotPermitted() throws Exception {
-        AtomicStateManager<String, String> machine = start(go -> go);
+        AtomicStateManager<String, String> machine = start(transition -> transition);
 
         assertThat(machine.transitionTo("nowhere").status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
         assertThat(machine.fire("?").isDone()).isFalse();

@@ -35,11 +35,11 @@ class SharedStatesTests {
     }
 
     /** Defines an order that is reserved and then paid or expired. The test customizes the payment transition. */
-    private static StateDefinition<String, String> order(UnaryOperator<TransitionBuilder<String, String>> pay) {
+    private static StateDefinition<String, String> order(UnaryOperator<TransitionBuilder<String, String>> customizer) {
         return StateDefinition.<String, String>named("order")
                 .initial("reserved")
                 .ends("expired", "issued")
-                .transition("reserved", "paid", transition -> pay.apply(transition.on("pay")))
+                .transition("reserved", "paid", transition -> customizer.apply(transition.on("pay")))
                 .transition("reserved", "expired", transition -> transition.on("expire"))
                 .transition("paid", "issued", transition -> transition.on("issue"))
                 .build();
@@ -224,9 +224,10 @@ class SharedStatesTests {
     void holderWithAnEndedOrSupersededLeaseIsFenced() throws Exception {
         try (DistributedLockManager locks = DistributedLockManager.inThisJvm()) {
             Lease releasedLease = locks.acquire(Resource.of("order", "17"));
-            AtomicStateManager<String, String> late = instanceA.of(order(this::withCharge), "17", releasedLease);
+            AtomicStateManager<String, String> orderWithReleasedLease =
+                    instanceA.of(order(this::withCharge), "17", releasedLease);
             releasedLease.close();
-            assertThat(late.fire("pay").status()).isEqualTo(TransitionStatus.FENCED);
+            assertThat(orderWithReleasedLease.fire("pay").status()).isEqualTo(TransitionStatus.FENCED);
             assertThat(log).containsExactly("charge", "refund");
 
             // Simulates a holder that has not noticed the loss of its lease: the lease is still held, but its token is
@@ -249,7 +250,7 @@ class SharedStatesTests {
     }
 
     @Test
-    void nextInstanceRecoversTheTransitionOfADeadOne() throws Exception {
+    void crashedTransitionIsRecoveredByAnotherInstance() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch resume = new CountDownLatch(1);
         StateDefinition<String, String> order = order(transition -> transition
@@ -269,9 +270,9 @@ class SharedStatesTests {
         entered.await();
 
         AtomicStateManager<String, String> next = instanceB.of(order, "17");
-        TransitionResult<String> early = next.fire("expire");
-        assertThat(early.status()).isEqualTo(TransitionStatus.CONFLICT);
-        assertThat(early.cause()).hasMessageContaining("about to change order 17 to paid");
+        TransitionResult<String> earlyResult = next.fire("expire");
+        assertThat(earlyResult.status()).isEqualTo(TransitionStatus.CONFLICT);
+        assertThat(earlyResult.cause()).hasMessageContaining("about to change order 17 to paid");
         assertThat(log).containsExactly("charge");
 
         store.advanceTime(Duration.ofHours(1));
@@ -301,14 +302,14 @@ class SharedStatesTests {
     @Test
     void storedStateMissingFromTheDefinitionIsReported() throws Exception {
         instanceA.of(order(transition -> transition), "17").fire("pay").orThrow();
-        StateDefinition<String, String> old = StateDefinition.<String, String>named("order")
+        StateDefinition<String, String> olderDefinition = StateDefinition.<String, String>named("order")
                 .initial("reserved")
                 .ends("expired")
                 .transition("reserved", "expired", transition -> transition.on("expire"))
                 .build();
 
         assertThatExceptionOfType(SharedStateException.class)
-                .isThrownBy(() -> instanceB.of(old, "17"))
+                .isThrownBy(() -> instanceB.of(olderDefinition, "17"))
                 .withMessageContaining("The state of order 17 is paid, and its definition has [reserved, expired]");
     }
 

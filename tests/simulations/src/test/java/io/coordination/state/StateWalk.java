@@ -59,12 +59,12 @@ final class StateWalk {
      * Creates a definition with a cycle, so that every state is reached and left, plus random additional transitions.
      */
     private StateDefinition<Integer, Integer> createRandomDefinition() {
-        int states = 2 + random.nextInt(MAX_STATES - 1);
+        int stateCount = 2 + random.nextInt(MAX_STATES - 1);
         StateDefinitionBuilder<Integer, Integer> builder =
                 StateDefinition.<Integer, Integer>named("walk").initial(0);
-        for (int state = 0; state < states; state++) {
+        for (int state = 0; state < stateCount; state++) {
             for (int event = 0; event < EVENT_COUNT; event++) {
-                int to = event == 0 ? (state + 1) % states : random.nextInt(states);
+                int to = event == 0 ? (state + 1) % stateCount : random.nextInt(stateCount);
                 int trigger = event;
                 if (random.nextInt(8) == 0 && event > 0) {
                     builder.internal(state, transition -> configure(transition.on(trigger)));
@@ -77,9 +77,9 @@ final class StateWalk {
     }
 
     private TransitionBuilder<Integer, Integer> configure(TransitionBuilder<Integer, Integer> transition) {
-        TransitionBuilder<Integer, Integer> built = transition.within(TIMEOUT);
+        TransitionBuilder<Integer, Integer> builder = transition.within(TIMEOUT);
         if (random.nextInt(3) == 0) {
-            built = built.when("chance", context -> {
+            builder = builder.when("chance", context -> {
                 if (random.nextInt(20) == 0) {
                     throw new IOException("guard failed");
                 }
@@ -89,9 +89,9 @@ final class StateWalk {
 
         for (int i = random.nextInt(4); i > 0; i--) {
             String name = "action " + actionCount++;
-            built = built.then(name, context -> runAction(name), context -> undo(name));
+            builder = builder.then(name, context -> runAction(name), context -> undo(name));
         }
-        return built;
+        return builder;
     }
 
     private void runAction(String name) throws IOException {
@@ -138,7 +138,7 @@ final class StateWalk {
     private void fireRandomEvent() {
         int state = machine.state();
         long version = machine.version();
-        int before = machine.history().size();
+        int initialHistorySize = machine.history().size();
         List<String> appliedBefore = List.copyOf(appliedActions);
         notifications.clear();
         hasTimedOut = false;
@@ -152,7 +152,7 @@ final class StateWalk {
             throw violation("an interrupt meant for an action leaked to the caller");
         }
         List<TransitionRecord<Integer>> records = machine.history();
-        records = records.subList(before, records.size());
+        records = records.subList(initialHistorySize, records.size());
         count(result.status().toString());
         if (records.isEmpty() || records.get(0).status() != result.status()) {
             throw violation(result + " does not match the history: " + records);
@@ -177,8 +177,8 @@ final class StateWalk {
      * Verifies that versions have no gaps, and that listeners were notified of exactly the changes in the history, in
      * order.
      */
-    private void checkHistory(List<TransitionRecord<Integer>> records, long from) {
-        long version = from;
+    private void checkHistory(List<TransitionRecord<Integer>> records, long initialVersion) {
+        long version = initialVersion;
         List<String> changes = new ArrayList<>();
         for (TransitionRecord<Integer> entry : records) {
             if (entry.status() == TransitionStatus.COMMITTED) {
@@ -194,11 +194,11 @@ final class StateWalk {
         }
     }
 
-    private void count(String text) {
-        counts.merge(text, 1L, Long::sum);
+    private void count(String event) {
+        counts.merge(event, 1L, Long::sum);
     }
 
-    private AssertionError violation(String text) {
-        return new AssertionError("Seed " + seed + ": " + text);
+    private AssertionError violation(String message) {
+        return new AssertionError("Seed " + seed + ": " + message);
     }
 }

@@ -39,7 +39,7 @@ class StateWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(MAX_SEEDS, seed -> new StateWalk(seed).run());
     }
 

@@ -21,7 +21,7 @@ class PeerSimulationTests {
             List.of("CLOCK_RATES", "WALL_CLOCKS", "BOTH_CLOCKS_LIE", "TWO_LIVE_PROCESSES", "FRESH_WITH_SURVIVOR");
 
     @Test
-    void faultsPreserveExclusionAndAllWaitersAreServed() {
+    void mutualExclusionAndLivenessHoldUnderFaults() {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = 0; seed < SEED_COUNT; seed++) {
             PeerSimulation simulation = new PeerSimulation(seed, false);

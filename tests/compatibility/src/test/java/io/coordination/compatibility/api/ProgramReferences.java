@@ -24,12 +24,12 @@ final class ProgramReferences extends TreePathScanner<Void, Void> {
     private final Set<Element> referencedElements = new HashSet<>();
     private final JavacTask analyzedTask;
     private final Trees trees;
-    private final OverriddenMethodFinder overrides;
+    private final OverriddenMethodFinder overriddenMethods;
 
     ProgramReferences(JavacTask analyzedTask) {
         this.analyzedTask = analyzedTask;
         this.trees = Trees.instance(analyzedTask);
-        this.overrides = new OverriddenMethodFinder(analyzedTask);
+        this.overriddenMethods = new OverriddenMethodFinder(analyzedTask);
     }
 
     boolean contains(Element element) {
@@ -43,7 +43,7 @@ final class ProgramReferences extends TreePathScanner<Void, Void> {
             Element element = trees.getElement(path);
             referencedElements.add(element);
             if (tree instanceof MethodTree) {
-                referencedElements.addAll(overrides.of((ExecutableElement) element));
+                referencedElements.addAll(overriddenMethods.of((ExecutableElement) element));
             }
             if (tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree) {
                 addImplemented(analyzedTask.getTypes().asElement(trees.getTypeMirror(path)));

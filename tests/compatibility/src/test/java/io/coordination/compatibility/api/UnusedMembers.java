@@ -17,11 +17,11 @@ final class UnusedMembers {
 
     private final List<String> names = new ArrayList<>();
     private final ProgramReferences references;
-    private final OverriddenMethodFinder overrides;
+    private final OverriddenMethodFinder overriddenMethods;
 
     private UnusedMembers(JavacTask analyzedTask, ProgramReferences references) {
         this.references = references;
-        this.overrides = new OverriddenMethodFinder(analyzedTask);
+        this.overriddenMethods = new OverriddenMethodFinder(analyzedTask);
     }
 
     static List<String> find(JavacTask analyzedTask, ProgramReferences references, Released release) {
@@ -60,7 +60,7 @@ final class UnusedMembers {
      */
     private boolean isInherited(Element member, TypeElement type) {
         return member instanceof ExecutableElement method
-                && (!overrides.of(method).isEmpty()
+                && (!overriddenMethods.of(method).isEmpty()
                         || type.getKind() == ElementKind.ENUM
                                 && IMPLICIT_ENUM_METHODS.contains(
                                         method.getSimpleName().toString()));

@@ -16,22 +16,22 @@ final class FenceSample {
 
     private FenceSample() {}
 
-    static void check(Product product) {
-        LockSamples.RESOURCES.forEach(resource -> check(product, resource, HIGHEST_TOKEN));
+    static void recordHighestTokens(Product product) {
+        LockSamples.RESOURCES.forEach(resource -> checkToken(product, resource, HIGHEST_TOKEN));
     }
 
     static void assertKept(Product product) {
         for (Resource resource : LockSamples.RESOURCES) {
-            assertThatThrownBy(() -> check(product, resource, HIGHEST_TOKEN - 1))
+            assertThatThrownBy(() -> checkToken(product, resource, HIGHEST_TOKEN - 1))
                     .as("write to " + resource + " with an older token")
                     .isInstanceOf(StaleTokenException.class);
-            assertThatCode(() -> check(product, resource, HIGHEST_TOKEN))
+            assertThatCode(() -> checkToken(product, resource, HIGHEST_TOKEN))
                     .as("write to " + resource + " with the same token")
                     .doesNotThrowAnyException();
         }
     }
 
-    private static void check(Product product, Resource resource, long token) {
+    private static void checkToken(Product product, Resource resource, long token) {
         new TransactionTemplate(new DataSourceTransactionManager(product.database()))
                 .executeWithoutResult(transaction -> product.guard().check(resource, new FencingToken(token)));
     }

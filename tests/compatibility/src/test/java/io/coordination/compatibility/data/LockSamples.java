@@ -92,10 +92,10 @@ final class LockSamples {
 
     static void assertQueued(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
-        LeaseRequest holder = request(CONTENDED, FIRST_TICKET, UNEXPIRED_LEASE);
-        assertThat(leases.renew(holder))
+        LeaseRequest holderRequest = request(CONTENDED, FIRST_TICKET, UNEXPIRED_LEASE);
+        assertThat(leases.renew(holderRequest))
                 .as("renewal of a lock for which others wait")
-                .isEqualTo(new Renewed(holder.sentAt(), true));
+                .isEqualTo(new Renewed(holderRequest.sentAt(), true));
         leases.release(CONTENDED, FIRST_TICKET);
         acquireGranted(leases, request(CONTENDED, SECOND_TICKET, UNEXPIRED_LEASE));
     }
@@ -128,11 +128,13 @@ final class LockSamples {
 
     /** Verifies that a lease is still held, ends it, and returns its token base. */
     static long verifyAndRelease(BlockingLeaseStore leases, Resource resource) throws Exception {
-        LeaseRequest holder = request(resource, FIRST_TICKET, UNEXPIRED_LEASE);
-        assertThat(leases.renew(holder)).as("renewal of " + resource).isEqualTo(new Renewed(holder.sentAt(), false));
+        LeaseRequest holderRequest = request(resource, FIRST_TICKET, UNEXPIRED_LEASE);
+        assertThat(leases.renew(holderRequest))
+                .as("renewal of " + resource)
+                .isEqualTo(new Renewed(holderRequest.sentAt(), false));
         AcquireAnswer otherResponse = requestAsOtherInstance(leases, resource);
         leases.release(resource, SECOND_TICKET);
-        long token = acquireGranted(leases, holder);
+        long token = acquireGranted(leases, holderRequest);
         assertThat(otherResponse)
                 .as("response to another instance that requests " + resource)
                 .isInstanceOfSatisfying(

@@ -19,7 +19,7 @@ enum Sample {
     LABELLED_STATE("A state that prints as a label", StateSamples::pack, StateSamples::assertPacked),
     BEGUN("A transition of a running instance", StateSamples::begin, StateSamples::assertStillPending),
     ABANDONED("A transition of a killed instance", StateSamples::abandon, StateSamples::assertRolledBack),
-    FENCE("A token of the guard", FenceSample::check, FenceSample::assertKept, DataSource.class),
+    FENCE("A token of the guard", FenceSample::recordHighestTokens, FenceSample::assertKept, DataSource.class),
     INBOX("A handled message", InboxSample::handle, InboxSample::assertKept, DataSource.class),
     NODE("The persistent data of an instance", NodeSample::store, NodeSample::assertKept, Path.class),
     // Use lambdas, because a method reference would load types that release 0.1 does not have

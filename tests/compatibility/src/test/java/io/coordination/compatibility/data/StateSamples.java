@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class StateSamples {
 
     private static final String MACHINE_NAME = "Bestellung für 界";
-    private static final String PAID = "17 '\\' 🔑";
+    private static final String PAID_KEY = "17 '\\' 🔑";
     private static final String PENDING_KEY = "18";
     private static final String ABANDONED_KEY = "19";
 
@@ -90,14 +90,14 @@ final class StateSamples {
     }
 
     static void assertAcceptsNextChange(Product product) throws Exception {
-        StoredState before = load(product, PAID);
+        StoredState before = load(product, PAID_KEY);
         assertThat(fireUnderLock(product, Event.PRINT, PAYMENT_TOKEN_BASE - 1))
                 .as("change under an older token")
                 .isEqualTo(TransitionStatus.FENCED);
         assertThat(fireUnderLock(product, Event.PRINT, PAYMENT_TOKEN_BASE + 1))
                 .as("change under a newer token")
                 .isEqualTo(TransitionStatus.COMMITTED);
-        StoredState after = load(product, PAID);
+        StoredState after = load(product, PAID_KEY);
         assertThat(after.version()).as("version").isEqualTo(2);
         // If the digests differ, each instance logs a warning about the other
         assertThat(after.definition()).as("digest of the definition").isEqualTo(before.definition());
@@ -164,18 +164,18 @@ final class StateSamples {
     /**
      * Fires an event while holding the order's lock.
      *
-     * @param token the fencing token base of the lock, which this JVM derives from the clock
+     * @param tokenBase the fencing token base of the lock, which this JVM derives from the clock
      */
-    private static TransitionStatus fireUnderLock(Product product, Event event, long token) throws Exception {
+    private static TransitionStatus fireUnderLock(Product product, Event event, long tokenBase) throws Exception {
         SystemTimeSource clock = new SystemTimeSource();
         try (StateManagers managers = StateManagers.create();
                 DistributedLockManager locks = new LockManagerBuilder()
                         .process(BOX_A)
-                        .timeSource(() -> new Moment(clock.now().nanos(), token))
+                        .timeSource(() -> new Moment(clock.now().nanos(), tokenBase))
                         .build();
-                Lease lease = locks.acquire(Resource.of("order", PAID))) {
+                Lease lease = locks.acquire(Resource.of("order", PAID_KEY))) {
             return new SharedStates(managers, product.states())
-                    .of(orderDefinition(print -> {}, undo -> {}), PAID, lease)
+                    .of(orderDefinition(print -> {}, undo -> {}), PAID_KEY, lease)
                     .fire(event)
                     .status();
         }

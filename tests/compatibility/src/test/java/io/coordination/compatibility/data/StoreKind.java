@@ -92,13 +92,13 @@ enum StoreKind {
             LettuceConnectionFactory connections = new LettuceConnectionFactory(settings);
             connections.afterPropertiesSet();
             connections.start();
-            return new Keys(connections);
+            return new RedisHashStore(connections);
         }
     },
     DATA_DIRECTORY("the data directory", "data-directory") {
         @Override
         Store create(int number) throws Exception {
-            return new Directory(Files.createTempDirectory(Path.of("target"), "data"));
+            return new DirectoryStore(Files.createTempDirectory(Path.of("target"), "data"));
         }
     };
 

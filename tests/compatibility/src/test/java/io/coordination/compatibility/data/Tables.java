@@ -66,10 +66,10 @@ record Tables(DataSource connections, String escapedCharacters) implements Store
     private static String readScripts(Build build) throws Exception {
         StringBuilder sql = new StringBuilder();
         for (String script : SCRIPTS) {
-            try (InputStream text = build.classLoader().getResourceAsStream(script)) {
+            try (InputStream in = build.classLoader().getResourceAsStream(script)) {
                 // Earlier releases have fewer tables
-                if (text != null) {
-                    sql.append(new String(text.readAllBytes(), StandardCharsets.UTF_8));
+                if (in != null) {
+                    sql.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
                 }
             }
         }
@@ -88,16 +88,16 @@ record Tables(DataSource connections, String escapedCharacters) implements Store
             values.add(
                     row.getObject(i) == null || row.getObject(i) instanceof Number
                             ? row.getString(i)
-                            : quoted(row.getString(i)));
+                            : quote(row.getString(i)));
         }
         return "insert into " + table + " values (" + String.join(", ", values) + ")" + STATEMENT_END;
     }
 
-    private String quoted(String text) {
-        String quoted = text;
+    private String quote(String text) {
+        String escaped = text;
         for (String character : escapedCharacters.split("")) {
-            quoted = quoted.replace(character, character + character);
+            escaped = escaped.replace(character, character + character);
         }
-        return "'" + quoted + "'";
+        return "'" + escaped + "'";
     }
 }

@@ -35,12 +35,14 @@ final class BoxOffices implements AutoCloseable {
             WebApplicationType.NONE,
             "--coordination.node-id=box-b",
             "--coordination.election.groups.expiry.may-lead=false");
-    private final ConfigurableApplicationContext busy = startListedInstance(
+    private final ConfigurableApplicationContext busyInstance = startListedInstance(
             WebApplicationType.SERVLET,
             "--coordination.node-id=box-a",
             "--coordination.election.groups.expiry.may-lead=true");
-    private final ConfigurableApplicationContext otherDiscovered = discovered("copy-b", WebApplicationType.NONE);
-    private final ConfigurableApplicationContext discovered = discovered("copy-a", WebApplicationType.SERVLET);
+    private final ConfigurableApplicationContext otherDiscoveredInstance =
+            startDiscoveredInstance("copy-b", WebApplicationType.NONE);
+    private final ConfigurableApplicationContext discoveredInstance =
+            startDiscoveredInstance("copy-a", WebApplicationType.SERVLET);
     private final CountDownLatch closeLatch = new CountDownLatch(1);
     private final Lease printer =
             idleInstance.getBean(DistributedLockManager.class).acquire(PRINTER);
@@ -59,7 +61,7 @@ final class BoxOffices implements AutoCloseable {
                         .toArray(String[]::new));
     }
 
-    private static ConfigurableApplicationContext discovered(String node, WebApplicationType type) {
+    private static ConfigurableApplicationContext startDiscoveredInstance(String node, WebApplicationType type) {
         return applicationBuilder(type)
                 .run(
                         "--coordination.node-id=" + node,
@@ -87,13 +89,13 @@ final class BoxOffices implements AutoCloseable {
                         "coordination.websocket.span-instances=true");
     }
 
-    ConfigurableApplicationContext discovered() {
-        return discovered;
+    ConfigurableApplicationContext discoveredInstance() {
+        return discoveredInstance;
     }
 
     @SuppressWarnings("unchecked")
-    ConfigurableApplicationContext busy() throws InterruptedException {
-        AtomicOperationExecutor operations = busy.getBean(AtomicOperationExecutor.class);
+    ConfigurableApplicationContext startWorkload() throws InterruptedException {
+        AtomicOperationExecutor operations = busyInstance.getBean(AtomicOperationExecutor.class);
         operations.submit(Operation.of("sell", context -> closeLatch.await(1, TimeUnit.HOURS))
                 .withId("sell-12")
                 .withKey("12")
@@ -112,21 +114,21 @@ final class BoxOffices implements AutoCloseable {
                     throw new IllegalStateException("The bank is not responding.");
                 }));
 
-        AtomicStateManager<String, String> sale = busy.getBean("sale", AtomicStateManager.class);
+        AtomicStateManager<String, String> sale = busyInstance.getBean("sale", AtomicStateManager.class);
         sale.fire("close");
         sale.fire("open");
 
-        busy.getBean(CrossInstanceSynchronizer.class).publish("sold", "12");
-        return busy;
+        busyInstance.getBean(CrossInstanceSynchronizer.class).publish("sold", "12");
+        return busyInstance;
     }
 
     @Override
     public void close() {
         printer.close();
         closeLatch.countDown();
-        busy.close();
+        busyInstance.close();
         idleInstance.close();
-        discovered.close();
-        otherDiscovered.close();
+        discoveredInstance.close();
+        otherDiscoveredInstance.close();
     }
 }

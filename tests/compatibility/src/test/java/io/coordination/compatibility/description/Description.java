@@ -21,8 +21,8 @@ final class Description {
     private final SortedSet<Fact> constantFacts;
 
     Description(BoxOffices instances) throws InterruptedException {
-        this.busyInstance = instances.busy();
-        this.discoveredInstance = instances.discovered();
+        this.busyInstance = instances.startWorkload();
+        this.discoveredInstance = instances.discoveredInstance();
         this.endpoints = new Endpoints(busyInstance);
         this.constantFacts = Stream.of(Properties.facts(), Defaults.facts(), Beans.facts())
                 .flatMap(facts -> facts)

@@ -35,7 +35,7 @@ class DescriptionTests {
     }
 
     @Test
-    void releasedFactsStillHold() throws Exception {
+    void releasedBehaviorIsStillSupported() throws Exception {
         if (RELEASE_TO_RECORD != null) {
             Release.write(RELEASE_TO_RECORD, awaitStableFacts());
         }

@@ -45,7 +45,7 @@ class PeerAvailabilityTests {
         assertThat(cluster.sent()).isEqualTo(Map.of("Ask", voters, "Grant", voters - crashedVoters));
         cluster.resetCounts();
         cluster.advance(LEASE.toNanos() / 4);
-        assertThat(cluster.messages())
+        assertThat(cluster.messageCount())
                 .as("the holder does not retry the unresponsive voters")
                 .isZero();
         cluster.advance(LEASE.toNanos() / 5);
@@ -84,7 +84,7 @@ class PeerAvailabilityTests {
     }
 
     @Test
-    void lockOfACrashedHolderIsGrantedAfterItsExclusion() {
+    void lockOfCrashedHolderIsGrantedAfterLeaseExpires() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
         cluster.acquire(worker(1), SEAT);
         cluster.advance(LEASE.toNanos());
@@ -97,7 +97,7 @@ class PeerAvailabilityTests {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1_000, 5_000, 20_000})
-    void attemptWithoutAMajorityFailsAndNamesTheVoters(long waitMillis) {
+    void acquireWithoutMajorityFailsAndListsMissingVoters(long waitMillis) {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         cluster.crash(voter(2));
         cluster.crash(voter(3));

@@ -39,7 +39,7 @@ class PeerCostTests {
         assertThat(cluster.sent()).as("a renewal").isEqualTo(Map.of("Ask", remoteVoters, "Grant", remoteVoters));
         cluster.resetCounts();
         cluster.advance(10 * LEASE.toNanos());
-        int renewals = cluster.messages() / (2 * remoteVoters);
+        int renewals = cluster.messageCount() / (2 * remoteVoters);
         assertThat(cluster.sent()).isEqualTo(Map.of("Ask", renewals * remoteVoters, "Grant", renewals * remoteVoters));
         assertThat(renewals).as("renewals in ten lease durations").isBetween(30, 34);
 
@@ -58,14 +58,14 @@ class PeerCostTests {
         assertThat(request.messageDelays()).isZero();
         request.lease().close();
         cluster.advance(LEASE.toNanos());
-        assertThat(cluster.messages()).isZero();
+        assertThat(cluster.messageCount()).isZero();
     }
 
     @Test
     void idleClusterSendsNoMessages() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
         cluster.advance(Duration.ofHours(1).toNanos());
-        assertThat(cluster.messages()).as("before any lock was requested").isZero();
+        assertThat(cluster.messageCount()).as("before any lock was requested").isZero();
         for (int i = 0; i < 20; i++) {
             cluster.acquire(worker(1 + i % 2), Resource.of("seat", "A-" + i))
                     .lease()
@@ -74,7 +74,9 @@ class PeerCostTests {
         cluster.advance(2 * DELAY_NANOS);
         cluster.resetCounts();
         cluster.advance(Duration.ofHours(1).toNanos());
-        assertThat(cluster.messages()).as("while records age and are dropped").isZero();
+        assertThat(cluster.messageCount())
+                .as("while records age and are dropped")
+                .isZero();
     }
 
     @Test
@@ -85,7 +87,7 @@ class PeerCostTests {
         cluster.advance(DELAY_NANOS);
         cluster.resetCounts();
         assertThat(first.handOverTo(second, cluster)).isZero();
-        assertThat(cluster.messages()).isZero();
+        assertThat(cluster.messageCount()).isZero();
     }
 
     /**

@@ -35,12 +35,12 @@ class PeerHealingTests {
     private int crashCount;
 
     @Test
-    void allWaitersAreServedWithinTheBoundAfterHealing() {
-        double maxShareOfBound = 0;
+    void allWaitersAreServedInBoundedTimeAfterFaultsStop() {
+        double maxFractionOfBound = 0;
         long maxElapsed = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            SimulatedCluster cluster = cluster(random);
+            SimulatedCluster cluster = createCluster(random);
             boolean[] faultsActive = {true};
             nodes.forEach(node -> requestRepeatedly(cluster, node, random, faultsActive));
             injectFaults(cluster, random, faultsActive);
@@ -48,12 +48,14 @@ class PeerHealingTests {
             faultsActive[0] = false;
             long elapsed = healAndMeasure(cluster, random, seed);
             maxElapsed = Math.max(maxElapsed, elapsed);
-            maxShareOfBound = Math.max(maxShareOfBound, (double) elapsed / timeBoundNanos(nodes.size()));
+            maxFractionOfBound = Math.max(maxFractionOfBound, (double) elapsed / timeBoundNanos(nodes.size()));
         }
         System.out.printf(
                 "healed: %d walks, %d crashes, all served within %.2f lease durations, %.0f %% of the" + " bound%n",
-                SEEDS, crashCount, (double) maxElapsed / LEASE.toNanos(), 100 * maxShareOfBound);
-        assertThat(maxShareOfBound).as("elapsed time as a fraction of the time bound").isLessThanOrEqualTo(1);
+                SEEDS, crashCount, (double) maxElapsed / LEASE.toNanos(), 100 * maxFractionOfBound);
+        assertThat(maxFractionOfBound)
+                .as("elapsed time as a fraction of the time bound")
+                .isLessThanOrEqualTo(1);
         assertThat(maxElapsed).as("some waiters were delayed by dead processes").isGreaterThan(LEASE.toNanos());
         assertThat(crashCount).isGreaterThan(3 * SEEDS);
     }
@@ -77,7 +79,7 @@ class PeerHealingTests {
         }
     }
 
-    private SimulatedCluster cluster(SplittableRandom random) {
+    private SimulatedCluster createCluster(SplittableRandom random) {
         int voters = random.nextInt(3) == 0 ? 5 : 3;
         nodes.clear();
         for (int i = 1; i <= voters; i++) {

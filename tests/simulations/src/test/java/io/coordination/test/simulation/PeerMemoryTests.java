@@ -22,7 +22,7 @@ class PeerMemoryTests {
     @Test
     void resourcesUsedOnceLeaveNoState() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 0);
-        cluster.withoutDelay();
+        cluster.disableDelay();
         int resourceCount = 20_000;
         int[] served = {0};
         int maxRecords = 0;

@@ -28,7 +28,7 @@ class PeerOrderTests {
      */
     @ParameterizedTest
     @CsvSource({"0, false", "50, true", "500, true"})
-    void requestsAreServedInOrderWithinClockDifference(int clockSkewMillis, boolean expectsReordering) {
+    void requestsAreReorderedOnlyWithinClockSkew(int clockSkewMillis, boolean expectsReordering) {
         int served = 0;
         int outOfOrder = 0;
         long maxOvertakeNanos = 0;
@@ -111,7 +111,7 @@ class PeerOrderTests {
     }
 
     @Test
-    void waiterPausedForThreeKeepAlivesLosesQueuePosition() {
+    void waiterThatMissesThreeKeepAlivesLosesQueuePosition() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 3);
         WaiterScenario scenario = new WaiterScenario(cluster);
         cluster.advance(LEASE.toNanos());

@@ -60,7 +60,7 @@ class PeerReleaseTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation) {
+    void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(SEEDS, PeerReleaseTests::runCallsOverRandomLinks);
     }
 
@@ -88,16 +88,16 @@ class PeerReleaseTests {
     }
 
     @Test
-    void onlyFirstReleaseWaitsForOldVoters() {
-        SimulatedCluster cluster = createClusterWithTwoOldVoters();
+    void onlyFirstReleaseWaitsForLegacyVoters() {
+        SimulatedCluster cluster = createClusterWithTwoLegacyVoters();
         assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(TIMEOUT_NANOS);
         assertThat(acquireAndRelease(cluster, worker(1))).isZero();
         assertThat(acquireAndRelease(cluster, worker(1))).isZero();
     }
 
     @Test
-    void releasesWaitAgainForUpdatedVoter() {
-        SimulatedCluster cluster = createClusterWithTwoOldVoters();
+    void releasesAwaitConfirmationAfterVoterUpgrade() {
+        SimulatedCluster cluster = createClusterWithTwoLegacyVoters();
         acquireAndRelease(cluster, worker(1));
         cluster.crash(voter(1));
         cluster.start(voter(1), 0);
@@ -106,7 +106,7 @@ class PeerReleaseTests {
     }
 
     @Test
-    void onlyOneReleaseWaitsWithOldAndCrashedVoter() {
+    void onlyOneReleaseTimesOutWithLegacyAndCrashedVoter() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         cluster.simulateLegacyVersion(voter(1));
         acquireAndRelease(cluster, worker(1));
@@ -116,7 +116,7 @@ class PeerReleaseTests {
     }
 
     @Test
-    void releasesWaitAgainAfterOutage() {
+    void releasesAwaitConfirmationAgainAfterOutage() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         acquireAndRelease(cluster, worker(1));
         TrackedAcquisition holder = cluster.acquire(worker(1), SEAT);
@@ -148,7 +148,7 @@ class PeerReleaseTests {
         assertThat(idle).isDone();
     }
 
-    private static SimulatedCluster createClusterWithTwoOldVoters() {
+    private static SimulatedCluster createClusterWithTwoLegacyVoters() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         cluster.simulateLegacyVersion(voter(1));
         cluster.simulateLegacyVersion(voter(2));

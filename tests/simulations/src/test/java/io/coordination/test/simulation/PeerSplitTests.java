@@ -116,6 +116,6 @@ class PeerSplitTests {
                 .as("delays until the last grant, if each holder releases immediately")
                 .isLessThanOrEqualTo(4 + 2 * requesterIds.size());
         cluster.advance(100 * NANOS_PER_MILLI);
-        maxMessages = Math.max(maxMessages, (cluster.messages() + requesterIds.size() - 1) / requesterIds.size());
+        maxMessages = Math.max(maxMessages, (cluster.messageCount() + requesterIds.size() - 1) / requesterIds.size());
     }
 }

@@ -48,10 +48,10 @@ final class SimulatedCluster {
     private final PeerGroup group;
     private final Map<String, SimulatedProcess> running = new LinkedHashMap<>();
     private final Map<String, Long> incarnations = new HashMap<>();
-    private final Map<String, Integer> sent = new TreeMap<>();
-    private final Map<String, Integer> sentBy = new TreeMap<>();
-    private final Map<String, Long> speedUp = new HashMap<>();
-    private final Set<String> cut = new HashSet<>();
+    private final Map<String, Integer> sentByKind = new TreeMap<>();
+    private final Map<String, Integer> sentByNode = new TreeMap<>();
+    private final Map<String, Long> speedUpNanosByLink = new HashMap<>();
+    private final Set<String> cutLinks = new HashSet<>();
     private final Set<String> legacyVoters = new HashSet<>();
     private final Queue<Envelope> undelivered = new ArrayDeque<>();
     private boolean withoutDelay;
@@ -143,35 +143,35 @@ final class SimulatedCluster {
     // ---- links
 
     void cut(String from, String to) {
-        cut.add(from + ">" + to);
+        cutLinks.add(from + ">" + to);
     }
 
     void restoreLinks() {
-        cut.clear();
+        cutLinks.clear();
     }
 
     /** Makes messages on this link arrive the given time earlier than other messages sent at the same time. */
     void speedUp(String from, String to, long nanos) {
-        speedUp.put(from + ">" + to, nanos);
+        speedUpNanosByLink.put(from + ">" + to, nanos);
     }
 
     private void send(Envelope envelope) {
         String from = envelope.from().nodeId();
-        boolean isConfirmation = envelope.message() instanceof PeerMessage.OfVoter answer && answer.confirmsFree();
+        boolean isConfirmation = envelope.message() instanceof PeerMessage.OfVoter response && response.confirmsFree();
         if (isConfirmation && legacyVoters.contains(from)) {
             return;
         }
-        sent.merge(
+        sentByKind.merge(
                 isConfirmation ? "confirmation" : envelope.message().getClass().getSimpleName(), 1, Integer::sum);
-        sentBy.merge(from, 1, Integer::sum);
+        sentByNode.merge(from, 1, Integer::sum);
         String link = from + ">" + envelope.to();
-        if (cut.contains(link)) {
+        if (cutLinks.contains(link)) {
             return;
         }
         if (withoutDelay) {
             undelivered.add(envelope);
         } else {
-            eventQueue.schedule(DELAY_NANOS - speedUp.getOrDefault(link, 0L), () -> deliver(envelope));
+            eventQueue.schedule(DELAY_NANOS - speedUpNanosByLink.getOrDefault(link, 0L), () -> deliver(envelope));
         }
     }
 
@@ -186,7 +186,7 @@ final class SimulatedCluster {
      * From now on, messages take no time. They arrive when the test delivers them, in the order in which they were
      * sent.
      */
-    void withoutDelay() {
+    void disableDelay() {
         withoutDelay = true;
     }
 
@@ -200,20 +200,20 @@ final class SimulatedCluster {
 
     /** Returns the number of messages by kind since the counts were last reset. */
     Map<String, Integer> sent() {
-        return Map.copyOf(sent);
+        return Map.copyOf(sentByKind);
     }
 
     int sentBy(String node) {
-        return sentBy.getOrDefault(node, 0);
+        return sentByNode.getOrDefault(node, 0);
     }
 
-    int messages() {
-        return sent.values().stream().mapToInt(Integer::intValue).sum();
+    int messageCount() {
+        return sentByKind.values().stream().mapToInt(Integer::intValue).sum();
     }
 
     void resetCounts() {
-        sent.clear();
-        sentBy.clear();
+        sentByKind.clear();
+        sentByNode.clear();
     }
 
     // ---- time
@@ -228,14 +228,14 @@ final class SimulatedCluster {
 
     void advance(long nanos) {
         long end = eventQueue.now() + nanos;
-        while (eventQueue.next(end)) {}
+        while (eventQueue.runNext(end)) {}
     }
 
     /** Advances time until the condition holds, up to a timeout. Returns the elapsed time. */
     long advanceUntil(BooleanSupplier condition, long timeout) {
         long startedAt = eventQueue.now();
         while (!condition.getAsBoolean()) {
-            if (!eventQueue.next(startedAt + timeout)) {
+            if (!eventQueue.runNext(startedAt + timeout)) {
                 throw new AssertionError("The condition was not met within " + timeout / NANOS_PER_MILLI + " ms");
             }
         }

@@ -82,14 +82,14 @@ record Database(Server server, String url) {
                             },
                             connection.getSchema() == null ? connection.getCatalog() : connection.getSchema());
             for (String table : tables) {
-                indexes(connection, table).values().forEach(index -> lines.add(table + index));
+                readIndexes(connection, table).values().forEach(index -> lines.add(table + index));
             }
             return lines.stream().map(line -> line.toLowerCase(Locale.ROOT)).toList();
         });
     }
 
     /** Returns the columns of each index, by index name. H2 generates different names for the same index. */
-    private static Map<String, String> indexes(Connection connection, String table) throws SQLException {
+    private static Map<String, String> readIndexes(Connection connection, String table) throws SQLException {
         Map<String, String> indexes = new TreeMap<>();
         try (ResultSet row = connection.getMetaData().getIndexInfo(connection.getCatalog(), null, table, false, true)) {
             while (row.next()) {

@@ -92,7 +92,7 @@ class MigrationToolsTests {
             shop.charge();
 
             await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(shop.done())
+                    .untilAsserted(() -> assertThat(shop.usedFeatures())
                             .containsExactlyInAnyOrder("lock", "fence", "inbox", "once", "operation", "job"));
             assertThat(findBeansThatUseTables(context.getBeanFactory()))
                     .contains("coordinationNodeIdClaim", "coordinationJobStore", "coordinationMailbox")
@@ -117,9 +117,9 @@ class MigrationToolsTests {
     }
 
     private static boolean hasMigrationDependency(ConfigurableListableBeanFactory beans, String bean) {
-        Set<String> earlier = new HashSet<>();
-        addDependencies(beans, bean, earlier);
-        return earlier.contains("flywayInitializer") || earlier.contains("liquibase");
+        Set<String> dependencies = new HashSet<>();
+        addDependencies(beans, bean, dependencies);
+        return dependencies.contains("flywayInitializer") || dependencies.contains("liquibase");
     }
 
     private static void addDependencies(ConfigurableListableBeanFactory beans, String bean, Set<String> found) {
@@ -196,12 +196,12 @@ class MigrationToolsTests {
 
     /** Simulates an earlier release, whose script has the same file name but creates fewer tables. */
     @Test
-    void releasesWithDifferentTablesStartInAnyOrder(@TempDir Path earlier) throws IOException {
+    void releasesWithDifferentTablesStartInAnyOrder(@TempDir Path earlierMigrations) throws IOException {
         Database database = Server.POSTGRESQL.createEmptyDatabase();
         Files.writeString(
-                earlier.resolve("R__coordination_tables.sql"),
+                earlierMigrations.resolve("R__coordination_tables.sql"),
                 Database.readResource(Server.POSTGRESQL.releaseScript("0.1")));
-        String earlierRelease = "spring.flyway.locations=classpath:db/migration,filesystem:" + earlier;
+        String earlierRelease = "spring.flyway.locations=classpath:db/migration,filesystem:" + earlierMigrations;
 
         migrate(database, FLYWAY_PROFILE, earlierRelease);
         migrate(database, FLYWAY_PROFILE);

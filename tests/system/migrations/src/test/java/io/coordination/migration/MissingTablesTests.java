@@ -85,7 +85,7 @@ class MissingTablesTests {
 
     @ParameterizedTest
     @CsvSource({"H2, coordination_", "POSTGRESQL, shop_", "MARIADB, coordination_", "MYSQL, shop_"})
-    void runningApplicationReportsRemedy(Server server, String prefix) {
+    void missingTableOrColumnIsReportedWithAdvice(Server server, String prefix) {
         Database database = createDatabaseWithTables(server, prefix);
         try (ConfigurableApplicationContext context = start(database, prefix)) {
             for (TableUsage usage : listTableUsages(context, database, prefix)) {
@@ -171,7 +171,7 @@ class MissingTablesTests {
     }
 
     @Test
-    void missingCreatePrivilegeErrorNamesScript() {
+    void errorNamesScriptWhenCreatePrivilegeIsMissing() {
         Database database = Server.POSTGRESQL.createEmptyDatabase();
         database.jdbc().execute("revoke create on schema public from public; create role guest login");
         Database asGuest = new Database(Server.POSTGRESQL, database.url().replace("user=postgres", "user=guest"));

@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 @EnableScheduling
 class Shop {
 
-    private final Set<String> done = ConcurrentHashMap.newKeySet();
+    private final Set<String> usedFeatures = ConcurrentHashMap.newKeySet();
     private final JdbcFencingGuard guard;
     private final CrossInstanceSynchronizer synchronizer;
 
@@ -59,19 +59,19 @@ class Shop {
                         .toArray(String[]::new));
     }
 
-    public Set<String> done() {
-        return done;
+    public Set<String> usedFeatures() {
+        return usedFeatures;
     }
 
     @WithLock(name = "seat", waitAtMost = "0s")
     public void reserve() {
-        done.add("lock");
+        usedFeatures.add("lock");
     }
 
     @Transactional
     public void write() {
         guard.check(Resource.of("seat", "1"), new FencingToken(7));
-        done.add("fence");
+        usedFeatures.add("fence");
     }
 
     @Transactional
@@ -81,18 +81,18 @@ class Shop {
 
     @CausalListener(topic = "sales", name = "board", exactlyOnce = true)
     public void show(String seat) {
-        done.add("inbox");
+        usedFeatures.add("inbox");
     }
 
     @CausalListener(topic = "sales", name = "shipping", oncePerApplication = true)
     public void ship(String seat) {
-        done.add("once");
+        usedFeatures.add("once");
     }
 
     @AtomicOperation(name = "charge", rollback = "refund", durable = true)
     @Transactional
     public void charge() {
-        done.add("operation");
+        usedFeatures.add("operation");
     }
 
     public void refund() {}
@@ -100,6 +100,6 @@ class Shop {
     @Scheduled(fixedDelay = 200)
     @SchedulerLock(name = "invoices")
     public void sendInvoices() {
-        done.add("job");
+        usedFeatures.add("job");
     }
 }

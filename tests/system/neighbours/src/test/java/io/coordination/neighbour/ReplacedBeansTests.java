@@ -57,7 +57,7 @@ class ReplacedBeansTests {
         private CrossInstanceSynchronizer synchronizer;
 
         @Test
-        void annotationsDoNothing() {
+        void annotationsAreIgnored() {
             given(orders.ship(any())).willReturn("mocked");
             given(warehouse.book(any())).willReturn("mocked too");
 
@@ -85,7 +85,7 @@ class ReplacedBeansTests {
         private Orders orders;
 
         @Test
-        void annotationsDoNothing() {
+        void annotationsAreIgnored() {
             given(orders.ship(any())).willReturn("mocked");
             assertThat(orders.ship(null)).isEqualTo("mocked");
         }
@@ -108,7 +108,7 @@ class ReplacedBeansTests {
         }
 
         @Test
-        void annotationsDoNothing() {
+        void annotationsAreIgnored() {
             assertThat(orders.ship(null)).isEqualTo("replaced");
         }
     }

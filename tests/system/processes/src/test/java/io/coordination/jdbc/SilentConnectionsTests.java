@@ -78,7 +78,7 @@ class SilentConnectionsTests {
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-    void locksRecoverAndOutboxCallTimesOutOnADatabase(RealDatabase database) throws Exception {
+    void databaseLocksRecoverAndOutboxCallTimesOut(RealDatabase database) throws Exception {
         String url = database == RealDatabase.POSTGRESQL
                 ? ((PGSimpleDataSource) database.unpooledDataSource()).getURL() + "&user=postgres"
                 : ((MariaDbDataSource) database.unpooledDataSource()).getUrl();

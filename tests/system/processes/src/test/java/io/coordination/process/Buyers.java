@@ -34,7 +34,7 @@ final class Buyers implements AutoCloseable {
 
     private final List<Integer> ports;
     private final ExecutorService executor = Executors.newCachedThreadPool();
-    private final AtomicInteger orders = new AtomicInteger();
+    private final AtomicInteger orderCount = new AtomicInteger();
     private final Queue<Confirmation> confirmations = new ConcurrentLinkedQueue<>();
 
     Buyers(List<Integer> ports) {
@@ -45,9 +45,9 @@ final class Buyers implements AutoCloseable {
         Random seeds = new Random(seed);
         for (int client = 0; client < CLIENTS_PER_INSTANCE * ports.size(); client++) {
             int instance = client % ports.size();
-            for (PurchaseMode purchase : PurchaseMode.values()) {
+            for (PurchaseMode mode : PurchaseMode.values()) {
                 Random random = new Random(seeds.nextLong());
-                executor.execute(() -> buyUntilStopped(purchase, instance, random));
+                executor.execute(() -> buyUntilStopped(mode, instance, random));
             }
         }
     }
@@ -60,8 +60,8 @@ final class Buyers implements AutoCloseable {
                 .isTrue();
     }
 
-    int orders() {
-        return orders.get();
+    int orderCount() {
+        return orderCount.get();
     }
 
     List<Confirmation> confirmations() {
@@ -73,32 +73,31 @@ final class Buyers implements AutoCloseable {
         executor.shutdownNow();
     }
 
-    private void buyUntilStopped(PurchaseMode purchase, int instance, Random random) {
+    private void buyUntilStopped(PurchaseMode mode, int instance, Random random) {
         try {
             while (!executor.isShutdown()) {
-                buy(purchase, instance, random);
+                buy(mode, instance, random);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void buy(PurchaseMode purchase, int firstInstance, Random random) throws InterruptedException {
-        String order = purchase + "-" + orders.incrementAndGet();
-        String seat = purchase == PurchaseMode.WITH_LOCK ? "seat-" + random.nextInt(HOT_SEATS) : "any";
+    private void buy(PurchaseMode mode, int firstInstance, Random random) throws InterruptedException {
+        String order = mode + "-" + orderCount.incrementAndGet();
+        String seat = mode == PurchaseMode.WITH_LOCK ? "seat-" + random.nextInt(HOT_SEATS) : "any";
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Thread.sleep(random.nextInt(MAX_PAUSE_MILLIS));
             int port = ports.get((firstInstance + attempt) % ports.size());
-            if (tryPurchase(port, purchase, order, seat) && random.nextInt(REPEAT_SUCCESS_ONE_IN) > 0) {
+            if (tryPurchase(port, mode, order, seat) && random.nextInt(REPEAT_SUCCESS_ONE_IN) > 0) {
                 return;
             }
         }
     }
 
-    private boolean tryPurchase(int port, PurchaseMode purchase, String order, String seat)
-            throws InterruptedException {
+    private boolean tryPurchase(int port, PurchaseMode mode, String order, String seat) throws InterruptedException {
         try {
-            confirmations.add(new Confirmation(order, Http.call(port, TIMEOUT, purchase.name(), order, seat)));
+            confirmations.add(new Confirmation(order, Http.call(port, TIMEOUT, mode.name(), order, seat)));
             return true;
         } catch (UncheckedIOException failure) {
             // The instance has logged the failure, or is affected by an injected fault

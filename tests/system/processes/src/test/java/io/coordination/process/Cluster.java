@@ -164,7 +164,7 @@ final class Cluster implements AutoCloseable {
         assertThat(write.isHeld()).isFalse();
         await(
                 "the loss of the lease is reported",
-                () -> history.hold(SEAT, held.token()).isLost());
+                () -> history.lease(SEAT, held.token()).isLost());
         await("the paused instance learns that it is no longer the leader", leadership::isLost);
         paused.send("release");
         assertThat(paused.awaitResponse(Kind.RELEASED).isHeld()).isFalse();
@@ -268,10 +268,10 @@ final class Cluster implements AutoCloseable {
         long now = System.nanoTime();
         await(
                 "an instance leads",
-                () -> history.latestHold(LeaderWorkload.GROUP)
-                        .filter(hold -> hold.wasHeldAfter(now))
+                () -> history.latestLease(LeaderWorkload.GROUP)
+                        .filter(lease -> lease.wasHeldAfter(now))
                         .isPresent());
-        return history.latestHold(LeaderWorkload.GROUP).orElseThrow();
+        return history.latestLease(LeaderWorkload.GROUP).orElseThrow();
     }
 
     void checkHistory() {

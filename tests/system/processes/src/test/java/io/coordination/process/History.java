@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class History {
 
-    private final Map<String, TreeMap<Long, ReportedLease>> holdsBySeat = new TreeMap<>();
+    private final Map<String, TreeMap<Long, ReportedLease>> leasesBySeat = new TreeMap<>();
     private final Map<String, Long> lastHeldAtByNode = new HashMap<>();
     private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
     private final Map<String, Long> accepted = new HashMap<>();
@@ -63,16 +63,16 @@ final class History {
     private void recordGrant(Run run, Line line) {
         if (line.seat().equals(LeaderWorkload.GROUP)) {
             leaderCount++;
-            latestHold(line.seat())
+            latestLease(line.seat())
                     .ifPresent(previous ->
                             maxTimeWithoutLeader = Math.max(maxTimeWithoutLeader, line.at() - previous.lastHeldAt()));
         }
-        ReportedLease hold = new ReportedLease(run, line);
-        ReportedLease duplicate = holdsBySeat
+        ReportedLease lease = new ReportedLease(run, line);
+        ReportedLease duplicate = leasesBySeat
                 .computeIfAbsent(line.seat(), seat -> new TreeMap<>())
-                .putIfAbsent(line.token(), hold);
+                .putIfAbsent(line.token(), lease);
         if (duplicate != null) {
-            violations.add("Seat " + line.seat() + ": duplicate token: " + duplicate + "; and " + hold);
+            violations.add("Seat " + line.seat() + ": duplicate token: " + duplicate + "; and " + lease);
         }
         Run previous = lastHolders.put(line.seat(), run);
         if (previous != null && previous != run) {
@@ -84,14 +84,14 @@ final class History {
         if (line.kind() == Kind.ACCEPTED) {
             accepted.merge(run.toString(), 1L, Long::sum);
         }
-        ReportedLease hold = hold(line.seat(), line.token());
-        if (hold == null || hold.run != run) {
+        ReportedLease lease = lease(line.seat(), line.token());
+        if (lease == null || lease.run != run) {
             // A loss may be reported after all other events of the lease
             if (line.kind() != Kind.LOST) {
                 violations.add(run + " reported a lease that it was not granted: " + line);
             }
-        } else if (hold.record(line)) {
-            violations.add("Seat " + line.seat() + ": refused by the guard while still held: " + hold);
+        } else if (lease.record(line)) {
+            violations.add("Seat " + line.seat() + ": refused by the guard while still held: " + lease);
         }
     }
 
@@ -115,19 +115,19 @@ final class History {
     }
 
     synchronized void checkLeases(long journalCheckedAt) {
-        holdsBySeat.forEach((seat, holds) -> {
-            checkTokens(seat, holds);
-            checkHolders(seat, holds);
-            prune(holds, journalCheckedAt);
+        leasesBySeat.forEach((seat, leases) -> {
+            checkTokens(seat, leases);
+            checkHolders(seat, leases);
+            prune(leases, journalCheckedAt);
         });
     }
 
-    private void checkTokens(String seat, TreeMap<Long, ReportedLease> holds) {
+    private void checkTokens(String seat, TreeMap<Long, ReportedLease> leases) {
         FencedMutexHistory mutex = new FencedMutexHistory();
-        for (ReportedLease hold : holds.values()) {
-            FencingToken token = new FencingToken(hold.token);
-            mutex.granted(token, hold.requestedAt, hold.granted);
-            Line released = hold.released();
+        for (ReportedLease lease : leases.values()) {
+            FencingToken token = new FencingToken(lease.token);
+            mutex.granted(token, lease.requestedAt, lease.grantedAt);
+            Line released = lease.released();
             if (released != null) {
                 mutex.released(token, released.startedAt(), released.at());
             }
@@ -138,18 +138,18 @@ final class History {
         }
     }
 
-    private void checkHolders(String seat, TreeMap<Long, ReportedLease> holds) {
-        List<ReportedLease> byGrantTime = new ArrayList<>(holds.values());
-        byGrantTime.removeIf(hold -> !hold.wasEverHeld());
-        byGrantTime.sort(Comparator.comparingLong(hold -> hold.granted));
+    private void checkHolders(String seat, TreeMap<Long, ReportedLease> leases) {
+        List<ReportedLease> byGrantTime = new ArrayList<>(leases.values());
+        byGrantTime.removeIf(lease -> !lease.wasEverHeld());
+        byGrantTime.sort(Comparator.comparingLong(lease -> lease.grantedAt));
         ReportedLease latestEnding = null;
-        for (ReportedLease hold : byGrantTime) {
-            if (latestEnding != null && latestEnding.ownedUntil() > hold.granted) {
+        for (ReportedLease lease : byGrantTime) {
+            if (latestEnding != null && latestEnding.ownedUntil() > lease.grantedAt) {
                 violations.add(
-                        "Seat " + seat + ": two holders with overlapping leases: " + latestEnding + "; and " + hold);
+                        "Seat " + seat + ": two holders with overlapping leases: " + latestEnding + "; and " + lease);
             }
-            if (latestEnding == null || hold.ownedUntil() > latestEnding.ownedUntil()) {
-                latestEnding = hold;
+            if (latestEnding == null || lease.ownedUntil() > latestEnding.ownedUntil()) {
+                latestEnding = lease;
             }
         }
     }
@@ -157,33 +157,33 @@ final class History {
     /**
      * Discards all leases except the latest and those that may overlap with a lease whose events are still incomplete.
      */
-    private static void prune(TreeMap<Long, ReportedLease> holds, long journalCheckedAt) {
+    private static void prune(TreeMap<Long, ReportedLease> leases, long journalCheckedAt) {
         long oldestOpen = Long.MAX_VALUE;
-        for (ReportedLease hold : holds.values()) {
-            if (!hold.wasFinishedAt(journalCheckedAt)) {
-                oldestOpen = Math.min(oldestOpen, hold.requestedAt);
+        for (ReportedLease lease : leases.values()) {
+            if (!lease.wasFinishedAt(journalCheckedAt)) {
+                oldestOpen = Math.min(oldestOpen, lease.requestedAt);
             }
         }
         long cutoff = oldestOpen;
-        long lastToken = holds.isEmpty() ? 0 : holds.lastKey();
-        holds.values()
-                .removeIf(hold -> hold.token != lastToken
-                        && hold.wasFinishedAt(journalCheckedAt)
-                        && hold.granted < cutoff
-                        && hold.ownedUntil() < cutoff);
+        long lastToken = leases.isEmpty() ? 0 : leases.lastKey();
+        leases.values()
+                .removeIf(lease -> lease.token != lastToken
+                        && lease.wasFinishedAt(journalCheckedAt)
+                        && lease.grantedAt < cutoff
+                        && lease.ownedUntil() < cutoff);
     }
 
     // ---- queries
 
-    synchronized @Nullable ReportedLease hold(String seat, long token) {
-        TreeMap<Long, ReportedLease> holds = holdsBySeat.get(seat);
-        return holds == null ? null : holds.get(token);
+    synchronized @Nullable ReportedLease lease(String seat, long token) {
+        TreeMap<Long, ReportedLease> leases = leasesBySeat.get(seat);
+        return leases == null ? null : leases.get(token);
     }
 
     /** Returns the seat's lease with the highest token. */
-    synchronized Optional<ReportedLease> latestHold(String seat) {
-        TreeMap<Long, ReportedLease> holds = holdsBySeat.getOrDefault(seat, new TreeMap<>());
-        return Optional.ofNullable(holds.lastEntry()).map(Map.Entry::getValue);
+    synchronized Optional<ReportedLease> latestLease(String seat) {
+        TreeMap<Long, ReportedLease> leases = leasesBySeat.getOrDefault(seat, new TreeMap<>());
+        return Optional.ofNullable(leases.lastEntry()).map(Map.Entry::getValue);
     }
 
     Progress progress() {
@@ -211,13 +211,13 @@ final class History {
     }
 
     /** Returns the last time at which an instance observed that it held a lease. */
-    synchronized long lastHeld(String node) {
+    synchronized long lastHeldAt(String node) {
         return lastHeldAtByNode.getOrDefault(node, Long.MIN_VALUE);
     }
 
     /** Returns the number of retained leases. */
     synchronized int size() {
-        return holdsBySeat.values().stream().mapToInt(TreeMap::size).sum();
+        return leasesBySeat.values().stream().mapToInt(TreeMap::size).sum();
     }
 
     synchronized long count(Kind kind) {

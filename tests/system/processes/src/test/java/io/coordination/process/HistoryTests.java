@@ -33,7 +33,7 @@ class HistoryTests {
     }
 
     @Test
-    void grantBeforeAPausedHoldersDeadlineIsDetected() {
+    void grantBeforePausedHolderDeadlineIsDetected() {
         recordGrant(a, 1, 0, 10, 1_000);
         recordGrant(b, 2, 5, 900, 2_000);
         recordEvent(b, Kind.RELEASING, 2, 950, 2_000);
@@ -46,7 +46,7 @@ class HistoryTests {
     }
 
     @Test
-    void grantAfterAPausedHoldersDeadlineIsValid() {
+    void grantAfterPausedHolderDeadlineIsValid() {
         recordGrant(a, 1, 0, 10, 1_000);
         recordGrant(b, 2, 5, 1_001, 2_000);
         history.record(a, new Line(Kind.LOST, SEAT, 1, 5_000, 5_000, 5_000, "EXPIRED"));

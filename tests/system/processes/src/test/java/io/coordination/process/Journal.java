@@ -74,10 +74,10 @@ final class Journal implements AutoCloseable {
                     history.addViolation(
                             "Seat " + seat + ": accepted out of token order: " + entry + " after " + previous);
                 }
-                ReportedLease hold = awaitHold(history, seat, entry.token());
-                if (hold == null || !hold.run.toString().equals(entry.writer())) {
+                ReportedLease lease = awaitLease(history, seat, entry.token());
+                if (lease == null || !lease.run.toString().equals(entry.writer())) {
                     history.addViolation(
-                            "Seat " + seat + ": " + entry + " was written with a token that belongs to " + hold);
+                            "Seat " + seat + ": " + entry + " was written with a token that belongs to " + lease);
                     return;
                 }
                 previous = entry;
@@ -97,16 +97,16 @@ final class Journal implements AutoCloseable {
     }
 
     /** Waits for the report of a grant. The grant precedes the write, but its report may still be in flight. */
-    private static @Nullable ReportedLease awaitHold(History history, String seat, long token) {
+    private static @Nullable ReportedLease awaitLease(History history, String seat, long token) {
         try {
             Awaitility.await()
                     .pollDelay(Duration.ZERO)
                     .atMost(Duration.ofSeconds(10))
-                    .until(() -> history.hold(seat, token) != null);
+                    .until(() -> history.lease(seat, token) != null);
         } catch (ConditionTimeoutException notReported) {
             return null;
         }
-        return history.hold(seat, token);
+        return history.lease(seat, token);
     }
 
     @Override

@@ -47,7 +47,7 @@ class KilledJobTests {
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "REDIS"})
     @Timeout(300)
-    void killedRunIsLostByDefaultOrRetriedOnceIfEnabled(Store store) throws Exception {
+    void killedRunIsRetriedOnlyIfRetriesAreEnabled(Store store) throws Exception {
         try (Applications cluster =
                 new Applications("killed-job-" + store.name().toLowerCase(Locale.ROOT))) {
             cluster.jdbc.execute(TABLES);

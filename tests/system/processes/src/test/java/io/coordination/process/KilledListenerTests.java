@@ -45,16 +45,16 @@ class KilledListenerTests {
                 ConfigurableApplicationContext publisher = publisher()) {
             JdbcTemplate jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
             jdbc.execute("create table booked (id bigint generated always as identity, number int not null)");
-            CrossInstanceSynchronizer messages = publisher.getBean(CrossInstanceSynchronizer.class);
+            CrossInstanceSynchronizer synchronizer = publisher.getBean(CrossInstanceSynchronizer.class);
             int published = 0;
             for (int run = 0; run <= KILLS; run++) {
-                Process listenerProcess = listenerProcess(postgres.getJdbcUrl("postgres", "postgres"));
+                Process listenerProcess = startListener(postgres.getJdbcUrl("postgres", "postgres"));
                 try {
-                    awaitListenerJoined(messages, jdbc);
+                    awaitListenerJoined(synchronizer, jdbc);
                     int target = published + SALES_BETWEEN_KILLS;
                     while (published < target
                             || run < KILLS && bookedSales(jdbc).size() < target - SALES_BETWEEN_KILLS / 2) {
-                        messages.publish("sales", ++published);
+                        synchronizer.publish("sales", ++published);
                     }
                     int lastSale = published;
                     if (run == KILLS) {
@@ -85,14 +85,14 @@ class KilledListenerTests {
     }
 
     /** Publishes probe messages, which are not counted as sales, until the current listener has booked one. */
-    private static void awaitListenerJoined(CrossInstanceSynchronizer messages, JdbcTemplate jdbc) {
+    private static void awaitListenerJoined(CrossInstanceSynchronizer synchronizer, JdbcTemplate jdbc) {
         int initialProbeCount = probeCount(jdbc);
         Awaitility.await("the listener has joined")
                 .atMost(TIMEOUT)
                 // The publisher itself joins only shortly after it has started
                 .ignoreExceptionsInstanceOf(MessageRefusedException.class)
                 .until(() -> {
-                    messages.publish("sales", 0);
+                    synchronizer.publish("sales", 0);
                     return probeCount(jdbc) > initialProbeCount;
                 });
     }
@@ -116,11 +116,11 @@ class KilledListenerTests {
         return application.run(arguments("publisher").toArray(String[]::new));
     }
 
-    private Process listenerProcess(String database) throws IOException {
+    private Process startListener(String databaseUrl) throws IOException {
         List<String> command = new ArrayList<>(arguments("listener"));
         command.add("--coordination.peers.role=worker");
         command.add("--coordination.jdbc.initialize-schema=always");
-        command.add("--spring.datasource.url=" + database);
+        command.add("--spring.datasource.url=" + databaseUrl);
         return Jvm.start(ListeningInstance.class, command, log);
     }
 

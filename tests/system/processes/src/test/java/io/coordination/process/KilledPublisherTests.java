@@ -39,12 +39,12 @@ class KilledPublisherTests {
             JdbcTemplate jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
             jdbc.execute("create table sold (number int not null)");
             jdbc.execute("create table booked (id bigint generated always as identity, number int not null)");
-            String database = postgres.getJdbcUrl("postgres", "postgres");
-            ConfigurableApplicationContext bookkeeper = bookkeeper(database);
-            try (bookkeeper) {
+            String databaseUrl = postgres.getJdbcUrl("postgres", "postgres");
+            ConfigurableApplicationContext listener = startListener(databaseUrl);
+            try (listener) {
                 for (int run = 0; run < KILLS; run++) {
                     int target = querySaleNumbers(jdbc, "sold").size() + SALES_BETWEEN_KILLS;
-                    Process seller = seller(database);
+                    Process seller = seller(databaseUrl);
                     try {
                         await(
                                 "the seller has made enough sales",
@@ -75,19 +75,19 @@ class KilledPublisherTests {
         Awaitility.await(description).atMost(TIMEOUT).until(condition);
     }
 
-    private ConfigurableApplicationContext bookkeeper(String database) {
+    private ConfigurableApplicationContext startListener(String databaseUrl) {
         SpringApplication application = new SpringApplication(ListeningInstance.class);
         application.setWebApplicationType(WebApplicationType.NONE);
-        return application.run(arguments("books", database).toArray(String[]::new));
+        return application.run(arguments("books", databaseUrl).toArray(String[]::new));
     }
 
-    private Process seller(String database) throws IOException {
-        List<String> command = new ArrayList<>(arguments("seller", database));
+    private Process seller(String databaseUrl) throws IOException {
+        List<String> command = new ArrayList<>(arguments("seller", databaseUrl));
         command.add("--coordination.peers.role=worker");
         return Jvm.start(SellingInstance.class, command, log);
     }
 
-    private List<String> arguments(String node, String database) {
+    private List<String> arguments(String node, String databaseUrl) {
         return List.of(
                 "--coordination.node-id=" + node,
                 "--coordination.peers.members.books=ws://localhost:" + port,
@@ -98,6 +98,6 @@ class KilledPublisherTests {
                 "--coordination.messages.patience=5s",
                 "--coordination.messages.topics.sales.publish=durable",
                 "--coordination.jdbc.initialize-schema=always",
-                "--spring.datasource.url=" + database);
+                "--spring.datasource.url=" + databaseUrl);
     }
 }

@@ -59,15 +59,15 @@ record LeaseSession(Reporter reporter, Ledger ledger, Lease lease, long requeste
 
     /** Reports that the release has completed. */
     void reportReleased(long startedAt) {
-        long at = System.nanoTime();
+        long releasedAt = System.nanoTime();
         boolean released = lease.state() == LeaseState.RELEASED;
         reporter.report(new Line(
                 Kind.RELEASED,
                 lease.resource().key(),
                 lease.token().value(),
                 startedAt,
-                at,
-                released ? at + 1 : at,
+                releasedAt,
+                released ? releasedAt + 1 : releasedAt,
                 details));
     }
 }

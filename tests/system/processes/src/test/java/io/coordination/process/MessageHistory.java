@@ -87,9 +87,9 @@ final class MessageHistory {
         ProcessLog processLog = processLogs.getOrDefault(run, new ProcessLog());
         return publishedMessages(from, Long.MAX_VALUE).stream()
                 .filter(message -> {
-                    int number = Objects.requireNonNull(messageIndexes.get(message));
-                    return !processLog.received.get(number)
-                            && (expected.contains(message) || processLog.causalPastOfReceived.get(number));
+                    int messageIndex = Objects.requireNonNull(messageIndexes.get(message));
+                    return !processLog.received.get(messageIndex)
+                            && (expected.contains(message) || processLog.causalPastOfReceived.get(messageIndex));
                 })
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -97,16 +97,16 @@ final class MessageHistory {
     private boolean replay(Run run, ProcessLog processLog) {
         boolean progressed = false;
         for (Event next = processLog.events.peek(); next != null; next = processLog.events.peek()) {
-            Integer message = messageIndexes.get(next.message);
+            Integer messageIndex = messageIndexes.get(next.message);
             if (next.kind == Kind.PUBLISHING) {
                 messageIndexes.put(next.message, causalPasts.size());
                 publishers.put(next.message, run);
                 causalPasts.add((BitSet) processLog.known.clone());
                 processLog.known.set(causalPasts.size() - 1);
-            } else if (message == null) {
+            } else if (messageIndex == null) {
                 return progressed;
             } else if (next.kind == Kind.RECEIVED) {
-                receive(run, processLog, next.message, message);
+                receive(run, processLog, next.message, messageIndex);
             } else {
                 publishers.remove(next.message);
             }
@@ -116,19 +116,19 @@ final class MessageHistory {
         return progressed;
     }
 
-    private void receive(Run run, ProcessLog processLog, String messageId, int message) {
-        if (processLog.received.get(message)) {
+    private void receive(Run run, ProcessLog processLog, String messageId, int messageIndex) {
+        if (processLog.received.get(messageIndex)) {
             violations.add(run + " has received " + messageId + " twice.");
-        } else if (processLog.causalPastOfReceived.get(message)) {
+        } else if (processLog.causalPastOfReceived.get(messageIndex)) {
             violations.add(run + " has received " + messageId + " after a message that causally depends on it.");
         }
         if (!run.equals(publishers.get(messageId))) {
             receivedElsewhere.add(messageId);
         }
-        processLog.received.set(message);
-        processLog.causalPastOfReceived.or(causalPasts.get(message));
-        processLog.known.or(causalPasts.get(message));
-        processLog.known.set(message);
+        processLog.received.set(messageIndex);
+        processLog.causalPastOfReceived.or(causalPasts.get(messageIndex));
+        processLog.known.or(causalPasts.get(messageIndex));
+        processLog.known.set(messageIndex);
     }
 
     private record Event(Kind kind, String message) {}

@@ -56,7 +56,7 @@ class MessageHistoryTests {
     }
 
     @Test
-    void onlyMessagesWithinTimeRangeAreMissed() {
+    void onlyMessagesWithinTimeRangeCountAsMissed() {
         publishAt(10, 20, 30, 40);
         history.add(b, Kind.RECEIVED, "a/1:20");
 
@@ -64,7 +64,7 @@ class MessageHistoryTests {
     }
 
     @Test
-    void gapAfterTimeRangeIsMissedToo() {
+    void skippedMessageAfterTimeRangeCountsAsMissed() {
         publishAt(10, 20, 30, 40);
         history.add(b, Kind.RECEIVED, "a/1:10");
         history.add(b, Kind.RECEIVED, "a/1:30");

@@ -23,7 +23,7 @@ class MessageLoad {
 
     private static final Logger log = LoggerFactory.getLogger(MessageLoad.class);
 
-    private final CrossInstanceSynchronizer messages;
+    private final CrossInstanceSynchronizer synchronizer;
     private final Reporter reporter;
     private final String writer;
     private final Random random;
@@ -31,8 +31,9 @@ class MessageLoad {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread publisher = new Thread(this::publishUntilStopped, "talker");
 
-    MessageLoad(CrossInstanceSynchronizer messages, Reporter reporter, String writer, long seed, int maxPauseMillis) {
-        this.messages = messages;
+    MessageLoad(
+            CrossInstanceSynchronizer synchronizer, Reporter reporter, String writer, long seed, int maxPauseMillis) {
+        this.synchronizer = synchronizer;
         this.reporter = reporter;
         this.writer = writer;
         this.random = new Random(seed);
@@ -78,8 +79,8 @@ class MessageLoad {
         // Report the message before any instance can receive it
         reporter.report(Kind.PUBLISHING, message);
         try {
-            Object unused =
-                    messages.publish("talk", message, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
+            Object unused = synchronizer.publish(
+                    "talk", message, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
         } catch (MessageRefusedException refused) {
             log.info("The message {} was refused: {}", message, refused.reason());
             reporter.report(Kind.PUBLISH_REFUSED, message);

@@ -55,18 +55,18 @@ class OrderingInstance {
 
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
-    private final CrossInstanceSynchronizer messages;
+    private final CrossInstanceSynchronizer synchronizer;
     private final String node;
     private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(THREADS);
 
     OrderingInstance(
             JdbcTemplate jdbc,
             TransactionTemplate transaction,
-            CrossInstanceSynchronizer messages,
+            CrossInstanceSynchronizer synchronizer,
             @Value("${coordination.node-id}") String node) {
         this.jdbc = jdbc;
         this.transaction = transaction;
-        this.messages = messages;
+        this.synchronizer = synchronizer;
         this.node = node;
     }
 
@@ -104,15 +104,15 @@ class OrderingInstance {
 
     private void tryPlaceOrder() {
         try {
-            transaction.executeWithoutResult(this::order);
+            transaction.executeWithoutResult(this::placeOrder);
         } catch (RuntimeException e) {
             log.warn("An order failed: {}", e.toString());
         }
     }
 
-    private void order(TransactionStatus status) {
-        jdbc.query(NEXT_ORDER_SQL, (row, number) -> new Order(row.getLong(1), row.getInt(2)), node)
-                .forEach(order -> messages.publish(TOPIC, order));
+    private void placeOrder(TransactionStatus status) {
+        jdbc.query(NEXT_ORDER_SQL, (row, rowNumber) -> new Order(row.getLong(1), row.getInt(2)), node)
+                .forEach(order -> synchronizer.publish(TOPIC, order));
         if (ThreadLocalRandom.current().nextInt(ROLLBACK_ONE_IN) == 0) {
             status.setRollbackOnly();
         }

@@ -48,25 +48,25 @@ class OutboxOutageTests {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 Wire wire = new Wire(0, postgres.getPort());
                 HikariDataSource pool = new HikariDataSource();
-                HikariDataSource direct = new HikariDataSource();
+                HikariDataSource directPool = new HikariDataSource();
                 DistributedLockManager locks = DistributedLockManager.inThisJvm()) {
-            direct.setDataSource(postgres.getPostgresDatabase());
+            directPool.setDataSource(postgres.getPostgresDatabase());
             new ResourceDatabasePopulator(
                             new ClassPathResource(OutboxTable.SCRIPT), new ClassPathResource(InboxTable.SCRIPT))
-                    .execute(direct);
-            JdbcTemplate jdbc = new JdbcTemplate(direct);
+                    .execute(directPool);
+            JdbcTemplate jdbc = new JdbcTemplate(directPool);
             jdbc.execute("create table sold (number int not null)");
             pool.setJdbcUrl("jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres");
             pool.setConnectionTimeout(500);
 
-            try (CrossInstanceSynchronizer messages = startInstance(1, pool, direct, locks)) {
-                sell(messages, pool, SALES_PER_PHASE, 0);
+            try (CrossInstanceSynchronizer synchronizer = startInstance(1, pool, directPool, locks)) {
+                sell(synchronizer, pool, SALES_PER_PHASE, 0);
                 wire.cut();
-                sell(messages, pool, 0, 3);
+                sell(synchronizer, pool, 0, 3);
                 wire.heal();
-                sell(messages, pool, SALES_PER_PHASE, 0);
+                sell(synchronizer, pool, SALES_PER_PHASE, 0);
             }
-            try (CrossInstanceSynchronizer restarted = startInstance(2, pool, direct, locks)) {
+            try (CrossInstanceSynchronizer restarted = startInstance(2, pool, directPool, locks)) {
                 List<Integer> sold = jdbc.queryForList("select number from sold order by number", Integer.class);
                 assertThat(sold).hasSizeGreaterThanOrEqualTo(2 * SALES_PER_PHASE);
                 Awaitility.await(restarted + " sends the remaining messages")
@@ -79,7 +79,7 @@ class OutboxOutageTests {
     }
 
     /** Sells until the given numbers of transactions have committed and failed. */
-    private void sell(CrossInstanceSynchronizer messages, DataSource pool, int minCommits, int minFailures) {
+    private void sell(CrossInstanceSynchronizer synchronizer, DataSource pool, int minCommits, int minFailures) {
         TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
         JdbcTemplate jdbc = new JdbcTemplate(pool);
         int commits = 0;
@@ -89,7 +89,7 @@ class OutboxOutageTests {
             try {
                 transaction.executeWithoutResult(status -> {
                     jdbc.update("insert into sold (number) values (?)", sale);
-                    messages.publish("sales", String.valueOf(sale));
+                    synchronizer.publish("sales", String.valueOf(sale));
                 });
                 commits++;
             } catch (DataAccessException | TransactionException failure) {
@@ -100,16 +100,16 @@ class OutboxOutageTests {
 
     private CrossInstanceSynchronizer startInstance(
             long incarnation, DataSource outbox, DataSource inbox, DistributedLockManager locks) {
-        CrossInstanceSynchronizer messages = new SynchronizerBuilder(
+        CrossInstanceSynchronizer synchronizer = new SynchronizerBuilder(
                         new ProcessId("box-a", incarnation), new PlainPayloadCodec())
                 .publishing(Map.of("sales", Publishing.DURABLE), new SpringTransactions())
                 .outbox(new JdbcOutbox(outbox, new OutboxTable(OutboxTable.DEFAULT_NAME, "")), locks)
                 .build();
-        messages.subscribe(
+        synchronizer.subscribe(
                 Subscriber.of("sales", String.class, message -> handled.add(Integer.valueOf(message.payload())))
                         .withOptions(SubscriberOptions.defaults()
                                 .withInbox(new JdbcInbox(inbox, new JdbcTransactionManager(inbox), "box-a"))));
-        messages.start();
-        return messages;
+        synchronizer.start();
+        return synchronizer;
     }
 }

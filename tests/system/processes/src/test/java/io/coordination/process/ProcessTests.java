@@ -24,7 +24,7 @@ class ProcessTests {
 
     private static Cluster cluster;
     private static History history;
-    private static HandledMessages messages;
+    private static HandledMessages handledMessages;
 
     @BeforeAll
     static void startAll() {
@@ -37,13 +37,13 @@ class ProcessTests {
                 "--spring.main.sources=" + InboxListener.class.getName());
         history = cluster.history();
         cluster.awaitProgress(Cluster.NODES);
-        messages = new HandledMessages(cluster);
+        handledMessages = new HandledMessages(cluster);
     }
 
     @AfterEach
     void verifyHistory() {
         cluster.clearFaults();
-        messages.check();
+        handledMessages.check();
         assertThat(history.violations()).isEmpty();
     }
 
@@ -56,7 +56,7 @@ class ProcessTests {
     }
 
     @Test
-    void othersContinueAfterKill() {
+    void otherInstancesContinueAfterLeaderIsKilled() {
         cluster.killLeaderAndRestartIt();
     }
 
@@ -72,7 +72,7 @@ class ProcessTests {
     }
 
     @Test
-    void nothingIsAcquiredUntilMajorityReturns() {
+    void noLockIsAcquiredUntilMajorityReturns() {
         cluster.child(B).pause();
         cluster.child(C).pause();
         long latestLeaseEnd = System.nanoTime() + Cluster.LEASE.toNanos();
@@ -82,7 +82,7 @@ class ProcessTests {
                 .contains("1 of 3 voters answered")
                 .contains(B)
                 .contains(C);
-        assertThat(history.lastHeld(A)).isLessThan(latestLeaseEnd);
+        assertThat(history.lastHeldAt(A)).isLessThan(latestLeaseEnd);
 
         cluster.child(B).resume();
         cluster.child(C).resume();
@@ -91,7 +91,7 @@ class ProcessTests {
 
     /** Restarts the instance that has a data directory. {@code scripts/rolling-update} restarts all instances. */
     @Test
-    void othersContinueDuringGracefulRestart() {
+    void otherInstancesContinueDuringGracefulRestart() {
         cluster.child(A).terminate();
         cluster.awaitProgress(List.of(B, C));
         cluster.clearFaults();
@@ -99,7 +99,7 @@ class ProcessTests {
     }
 
     @Test
-    void cutLinkBlocksNoInstance() {
+    void brokenLinkDoesNotBlockAnyInstance() {
         cluster.wires().cut(A, B);
 
         cluster.awaitProgress(Cluster.NODES);
@@ -110,7 +110,7 @@ class ProcessTests {
     }
 
     @Test
-    void isolatedInstanceHoldsNothingUntilReconnected() {
+    void isolatedInstanceHoldsNoLocksUntilReconnected() {
         cluster.wires().silence(C);
         long latestLeaseEnd = System.nanoTime() + Cluster.LEASE.toNanos();
 
@@ -120,7 +120,7 @@ class ProcessTests {
                 .contains("1 of 3 voters answered")
                 .contains(A)
                 .contains(B);
-        assertThat(history.lastHeld(C)).isLessThan(latestLeaseEnd);
+        assertThat(history.lastHeldAt(C)).isLessThan(latestLeaseEnd);
         cluster.awaitProgress(List.of(A, B));
 
         cluster.wires().heal();

@@ -110,9 +110,9 @@ final class RandomFaults {
         }
     }
 
-    private static void awaitAll(Iterable<Future<?>> plannedFaults) throws InterruptedException, ExecutionException {
-        for (Future<?> plannedFault : plannedFaults) {
-            plannedFault.get();
+    private static void awaitAll(Iterable<Future<?>> futures) throws InterruptedException, ExecutionException {
+        for (Future<?> future : futures) {
+            future.get();
         }
     }
 }

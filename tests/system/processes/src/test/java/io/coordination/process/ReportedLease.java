@@ -17,7 +17,7 @@ final class ReportedLease {
     final Run run;
     final long token;
     final long requestedAt;
-    final long granted;
+    final long grantedAt;
 
     private final boolean heldAtGrant;
     private long lastHeldAt;
@@ -30,7 +30,7 @@ final class ReportedLease {
         this.run = run;
         this.token = granted.token();
         this.requestedAt = granted.startedAt();
-        this.granted = granted.at();
+        this.grantedAt = granted.at();
         this.heldAtGrant = granted.isHeld();
         this.lastHeldAt = granted.at();
         this.deadline = granted.until();
@@ -103,7 +103,8 @@ final class ReportedLease {
 
     @Override
     public String toString() {
-        return "token " + token + " of " + run + ", requested " + requestedAt + ", granted " + granted + ", last held "
+        return "token " + token + " of " + run + ", requested " + requestedAt + ", granted " + grantedAt
+                + ", last held "
                 + lastHeldAt + ", deadline " + deadline + (lossReason == null ? "" : ", lost " + lossReason)
                 + (released == null ? "" : ", released " + released.startedAt());
     }

@@ -65,7 +65,7 @@ final class RollingUpdate {
     /** How discovered instances are linked, or null if the instances are listed as members. */
     private final @Nullable LinkType linkType;
 
-    private final HandledMessages messages;
+    private final HandledMessages handledMessages;
     private final MessageLossChecker lossChecker;
 
     private RollingUpdate(Cluster cluster, @Nullable LinkType linkType, PrintStream out) {
@@ -75,7 +75,7 @@ final class RollingUpdate {
         this.history = cluster.history();
         cluster.awaitProgress(cluster.nodes);
         awaitDiscoveredLinks();
-        this.messages = new HandledMessages(cluster);
+        this.handledMessages = new HandledMessages(cluster);
         this.lossChecker = new MessageLossChecker(cluster);
     }
 
@@ -86,13 +86,13 @@ final class RollingUpdate {
                 options.stream().filter(argument -> argument.startsWith("--")).toList());
         List<String> names =
                 options.stream().filter(argument -> !argument.startsWith("--")).toList();
-        List<Store> stores = selected(Store.values(), names);
-        List<LinkType> linkTypes = selected(LinkType.values(), names);
-        List<String> known = Stream.concat(Stream.of(Store.values()), Stream.of(LinkType.values()))
+        List<Store> stores = select(Store.values(), names);
+        List<LinkType> linkTypes = select(LinkType.values(), names);
+        List<String> validNames = Stream.concat(Stream.of(Store.values()), Stream.of(LinkType.values()))
                 .map(RollingUpdate::name)
                 .toList();
-        if (!known.containsAll(names)) {
-            System.out.println("The arguments must be among " + known + ", but are " + names + ".");
+        if (!validNames.containsAll(names)) {
+            System.out.println("The arguments must be among " + validNames + ", but are " + names + ".");
             System.exit(2);
         }
         PrintStream out = System.out;
@@ -113,7 +113,7 @@ final class RollingUpdate {
     }
 
     /** Returns the named values, or all values if none is named. */
-    private static <E extends Enum<E>> List<E> selected(E[] values, List<String> names) {
+    private static <E extends Enum<E>> List<E> select(E[] values, List<String> names) {
         List<E> selected =
                 Stream.of(values).filter(value -> names.contains(name(value))).toList();
         return selected.isEmpty() ? List.of(values) : selected;
@@ -156,7 +156,7 @@ final class RollingUpdate {
 
     /** Runs one update, and prints its result. */
     private boolean runAndCheck(String title, Product next) {
-        int known = history.violations().size();
+        int previousViolationCount = history.violations().size();
         String details = "";
         long startedAt = System.nanoTime();
         long refusedBefore = history.count(Kind.PUBLISH_REFUSED);
@@ -172,7 +172,7 @@ final class RollingUpdate {
             if (linkType != null) {
                 cluster.nodes.forEach(lossChecker::awaitAll);
             }
-            messages.check();
+            handledMessages.check();
             details += "; " + history.published(startedAt, Long.MAX_VALUE).size() + " messages published, "
                     + (history.count(Kind.PUBLISH_REFUSED) - refusedBefore) + " refused";
         } catch (IllegalStateException failure) {
@@ -180,7 +180,7 @@ final class RollingUpdate {
             history.addViolation(String.valueOf(failure.getMessage()));
         }
         List<String> violations = history.violations();
-        List<String> newViolations = violations.subList(known, violations.size());
+        List<String> newViolations = violations.subList(previousViolationCount, violations.size());
         out.println(title + ": " + (newViolations.isEmpty() ? "passed" : "FAILED") + details);
         newViolations.stream().limit(MAX_PRINTED).forEach(violation -> out.println("    " + violation));
         if (newViolations.size() > MAX_PRINTED) {

@@ -110,7 +110,7 @@ final class SalesRecords {
             faults.put(row.getString(1), row.getLong(2));
         });
         return "faults " + faults
-                + "; orders " + buyers.orders()
+                + "; orders " + buyers.orderCount()
                 + ", purchases " + applications.queryLong("select count(*) from ticket")
                 + ", charges " + applications.queryLong("select count(*) from payment where charged")
                 + ", refunds " + applications.queryLong("select count(*) from payment where charged and refunded")

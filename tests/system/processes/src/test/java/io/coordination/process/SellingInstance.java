@@ -34,13 +34,13 @@ class SellingInstance {
     private static void sell(ConfigurableApplicationContext application) {
         JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);
         TransactionTemplate transaction = application.getBean(TransactionTemplate.class);
-        CrossInstanceSynchronizer messages = application.getBean(CrossInstanceSynchronizer.class);
+        CrossInstanceSynchronizer synchronizer = application.getBean(CrossInstanceSynchronizer.class);
         Integer lastNumber = jdbc.queryForObject("select coalesce(max(number), 0) from sold", Integer.class);
         for (int number = lastNumber == null ? 1 : lastNumber + 1; application.isActive(); number++) {
             int sale = number;
             transaction.executeWithoutResult(status -> {
                 jdbc.update("insert into sold (number) values (?)", sale);
-                messages.publish("sales", sale);
+                synchronizer.publish("sales", sale);
                 if (sale % ROLLBACK_ONE_IN == 0) {
                     status.setRollbackOnly();
                 }

@@ -38,9 +38,9 @@ enum ServerFault {
         switch (this) {
             case KILL -> server.kill();
             case SHORT_PAUSE, LONG_PAUSE -> server.pause();
-            case RESET -> server.wire.cut();
-            case SILENCE -> server.wire.silence(true, true);
-            case LOST_ANSWERS -> server.wire.silence(false, true);
+            case RESET -> server.databaseProxy.cut();
+            case SILENCE -> server.databaseProxy.silence(true, true);
+            case LOST_ANSWERS -> server.databaseProxy.silence(false, true);
         }
     }
 
@@ -48,10 +48,10 @@ enum ServerFault {
         switch (this) {
             case KILL -> server.start();
             case SHORT_PAUSE, LONG_PAUSE -> server.resume();
-            case RESET, SILENCE -> server.wire.heal();
+            case RESET, SILENCE -> server.databaseProxy.heal();
             case LOST_ANSWERS -> {
-                server.wire.cut();
-                server.wire.heal();
+                server.databaseProxy.cut();
+                server.databaseProxy.heal();
             }
         }
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class ShippedOnceTests {
 
-    private static final int PROGRESS_ROWS = 30;
+    private static final int MIN_NEW_ROWS = 30;
 
     private static final List<String> SETTINGS = List.of(
             "--coordination.messages.topics." + OrderingInstance.TOPIC + ".publish=durable",
@@ -45,7 +45,7 @@ class ShippedOnceTests {
         try (Applications shop = new Applications("shipped-once", postgres::start, SETTINGS)) {
             shop.jdbc.execute(TABLES);
             shop.start(ShippingInstance.class, "a", "b");
-            awaitWork(shop, "a", "b");
+            awaitProgress(shop, "a", "b");
 
             blockShipmentBeforeCommit(shop, "a");
             shop.signal("a", "STOP");
@@ -55,28 +55,28 @@ class ShippedOnceTests {
                     () -> shop.queryLong("select count(*) from shipment join held using (order_id)") > 0);
             shop.signal("a", "CONT");
             shop.sendLine("a");
-            awaitWork(shop, "a", "c");
+            awaitProgress(shop, "a", "c");
 
             blockShipmentBeforeCommit(shop, "b");
             shop.kill("b");
             shop.start(OrderingInstance.class, "job");
             postgres.restart();
-            awaitWork(shop, "a", "c");
+            awaitProgress(shop, "a", "c");
 
             shop.stop("a");
-            awaitWork(shop, "c");
+            awaitProgress(shop, "c");
             shop.stop("c");
-            shop.awaitRows("orders", 5 * PROGRESS_ROWS, "job");
+            shop.awaitRows("orders", 5 * MIN_NEW_ROWS, "job");
             shop.stop("job");
-            assertThat(countUnhandledOrders(shop, "shipment")).isGreaterThanOrEqualTo(5 * PROGRESS_ROWS);
+            assertThat(countUnhandledOrders(shop, "shipment")).isGreaterThanOrEqualTo(5 * MIN_NEW_ROWS);
 
             shop.start(ShippingInstance.class, "d");
-            awaitWork(shop, "d");
+            awaitProgress(shop, "d");
             shop.jdbc.update("update shop set open = false");
             await("all orders are shipped", () -> countUnhandledOrders(shop, "shipment") == 0);
             await("all orders are audited", () -> countUnhandledOrders(shop, "audit") == 0);
-            for (String table : List.of("", "_log", "_delivery", "_key", "_dead_letter")) {
-                String name = "coordination_outbox" + table;
+            for (String suffix : List.of("", "_log", "_delivery", "_key", "_dead_letter")) {
+                String name = "coordination_outbox" + suffix;
                 await(name + " is empty", () -> shop.queryLong("select count(*) from " + name) == 0);
             }
             shop.killAll();
@@ -85,9 +85,9 @@ class ShippedOnceTests {
         }
     }
 
-    private static void awaitWork(Applications shop, String... nodes) {
-        shop.awaitRows("orders", PROGRESS_ROWS, nodes);
-        shop.awaitRows("shipment", PROGRESS_ROWS, nodes);
+    private static void awaitProgress(Applications shop, String... nodes) {
+        shop.awaitRows("orders", MIN_NEW_ROWS, nodes);
+        shop.awaitRows("shipment", MIN_NEW_ROWS, nodes);
     }
 
     /**

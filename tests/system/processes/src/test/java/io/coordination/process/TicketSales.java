@@ -68,7 +68,7 @@ class TicketSales {
         self.reserve(order);
         Receipt receipt = self.charge(order);
         self.issue(order, receipt);
-        failSometimes();
+        failRandomly();
         return receipt;
     }
 
@@ -118,7 +118,7 @@ class TicketSales {
     private Receipt payAndInsertTicket(Order order) throws InterruptedException {
         Receipt receipt = pay(order);
         insertTicket(order, receipt);
-        failSometimes();
+        failRandomly();
         return receipt;
     }
 
@@ -140,7 +140,7 @@ class TicketSales {
         return toGlobalAttemptId(operations.current().orElseThrow().attemptId());
     }
 
-    private static void failSometimes() {
+    private static void failRandomly() {
         if (ThreadLocalRandom.current().nextInt(FAILURE_ONE_IN) == 0) {
             throw new IllegalStateException("The sale fails on purpose.");
         }

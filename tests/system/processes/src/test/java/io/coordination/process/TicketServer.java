@@ -17,10 +17,10 @@ final class TicketServer {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int POOL_SIZE = 10;
-    private static final int PROGRESS_TICKETS = 5;
+    private static final int MIN_NEW_TICKETS = 5;
 
     final int port;
-    final Wire wire;
+    final Wire databaseProxy;
 
     private final Applications applications;
     private volatile String node = "none";
@@ -28,7 +28,7 @@ final class TicketServer {
     TicketServer(Applications applications, int port, int databasePort) {
         this.applications = applications;
         this.port = port;
-        this.wire = new Wire(0, databasePort);
+        this.databaseProxy = new Wire(0, databasePort);
     }
 
     String node() {
@@ -37,7 +37,7 @@ final class TicketServer {
 
     void start() throws IOException {
         node = "node-" + UUID.randomUUID().toString().substring(0, 8);
-        String url = "jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres&socketFactory="
+        String url = "jdbc:postgresql://localhost:" + databaseProxy.port() + "/postgres?user=postgres&socketFactory="
                 + DelayedSockets.class.getName();
         applications.start(
                 TicketInstance.class,
@@ -61,7 +61,7 @@ final class TicketServer {
     }
 
     void awaitSales() {
-        applications.awaitRows("ticket", PROGRESS_TICKETS, node);
+        applications.awaitRows("ticket", MIN_NEW_TICKETS, node);
     }
 
     /** Returns whether the process responds and has no purchase in progress. */

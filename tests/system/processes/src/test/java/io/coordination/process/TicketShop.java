@@ -74,7 +74,7 @@ final class TicketShop implements AutoCloseable {
                 buyers) {
             System.out.println("tickets: " + records.summary());
         } finally {
-            servers.forEach(server -> server.wire.close());
+            servers.forEach(server -> server.databaseProxy.close());
         }
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.OS;
 class UncoordinatedTests {
 
     @Test
-    void processesWithLocalStoresAreDetected() {
+    void violationsAreDetectedWithLocalStores() {
         try (Cluster cluster =
                 new Cluster("uncoordinated", 1, "--coordination.store=local", "--process.guarded=false")) {
             cluster.await("all expected violations are detected", () -> {

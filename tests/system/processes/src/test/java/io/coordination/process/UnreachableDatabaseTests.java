@@ -44,7 +44,7 @@ class UnreachableDatabaseTests {
     private Path dataDirectory;
 
     private EmbeddedPostgres postgres;
-    private Wire wire;
+    private Wire databaseProxy;
     private HikariDataSource pool;
     private ThreadedLeaseStore store;
     private DistributedLockManager locks;
@@ -53,9 +53,9 @@ class UnreachableDatabaseTests {
     void start() throws IOException {
         postgres = postgres().start();
         new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.getPostgresDatabase());
-        wire = new Wire(0, postgres.getPort());
+        databaseProxy = new Wire(0, postgres.getPort());
         pool = new HikariDataSource();
-        pool.setJdbcUrl("jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres");
+        pool.setJdbcUrl("jdbc:postgresql://localhost:" + databaseProxy.port() + "/postgres?user=postgres");
         pool.setConnectionTimeout(TIMEOUT.toMillis());
         SystemTimeSource time = new SystemTimeSource();
         store = new ThreadedLeaseStore(
@@ -78,7 +78,7 @@ class UnreachableDatabaseTests {
         locks.close();
         store.close();
         pool.close();
-        wire.close();
+        databaseProxy.close();
         postgres.close();
     }
 
@@ -88,7 +88,7 @@ class UnreachableDatabaseTests {
         List<LeaseLoss> losses = new CopyOnWriteArrayList<>();
         lease.onLost(losses::add);
 
-        wire.silence(true, true);
+        databaseProxy.silence(true, true);
 
         Awaitility.await().until(() -> lease.state() != LeaseState.HELD);
         Awaitility.await().until(() -> lease.state() == LeaseState.LOST);
@@ -101,7 +101,7 @@ class UnreachableDatabaseTests {
                 .withMessageContaining("the store did not answer");
         assertThat(store.problem()).isNotNull();
 
-        wire.heal();
+        databaseProxy.heal();
 
         try (Lease nextLease = locks.acquire(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(60)))) {
             assertThat(nextLease.token()).isGreaterThan(lease.token());

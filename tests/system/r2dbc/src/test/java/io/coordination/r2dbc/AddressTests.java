@@ -131,7 +131,7 @@ class AddressTests {
     }
 
     @Test
-    void untranslatableOptionIsRejectedWithWorkingAdvice() {
+    void untranslatableOptionIsRejectedWithRemedy() {
         Postgres database = Postgres.create("refused");
         String url = database.r2dbcUrl() + "?sslSni=false";
 
@@ -146,7 +146,7 @@ class AddressTests {
     }
 
     @Test
-    void customFactoryIsRejectedWithWorkingAdvice() {
+    void customConnectionFactoryIsRejectedWithRemedy() {
         Postgres database = Postgres.create("custom");
         ConnectionFactory customFactory = ConnectionFactories.get(database.r2dbcUrl());
         String[] suggestedProperties = {

@@ -251,7 +251,7 @@ class TransactionTests {
     }
 
     @Test
-    void tokenInTheStatementRejectsAFormerHolder() {
+    void fencedUpdateRejectsStaleToken() {
         accounts.setBalance(id, 5).block();
         DATABASE.jdbc().update("update account set token = ? where id = ?", Long.MAX_VALUE, id);
 

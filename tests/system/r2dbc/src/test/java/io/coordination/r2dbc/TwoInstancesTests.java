@@ -44,7 +44,7 @@ class TwoInstancesTests {
 
     private static final Postgres DATABASE = Postgres.create("instances");
 
-    private static Wire wire;
+    private static Wire databaseProxy;
     private static List<ConfigurableApplicationContext> instances;
 
     @RestController
@@ -60,7 +60,7 @@ class TwoInstancesTests {
 
         /** Half of the requests acquire the lock inside their transaction. */
         @PostMapping("/{id}/{request}")
-        public Mono<Void> add(@PathVariable String id, @PathVariable int request) {
+        public Mono<Void> increment(@PathVariable String id, @PathVariable int request) {
             return request % 4 < 2
                     ? accounts.runInLockedTransaction(id, accounts.incrementBalance(id))
                     : accounts.runInTransaction(
@@ -86,10 +86,10 @@ class TwoInstancesTests {
     @BeforeAll
     static void start() {
         DATABASE.openAccount("interest");
-        wire = new Wire(FreePort.find(), Postgres.port());
+        databaseProxy = new Wire(FreePort.find(), Postgres.port());
         instances = Stream.of("a", "b")
                 .map(name -> Bank.withUrl(
-                                DATABASE.r2dbcUrl(wire.port()),
+                                DATABASE.r2dbcUrl(databaseProxy.port()),
                                 "spring.main.web-application-type=reactive",
                                 "spring.r2dbc.pool.max-size=10",
                                 "server.address=127.0.0.1",
@@ -100,13 +100,13 @@ class TwoInstancesTests {
                         .sources(CounterController.class)
                         .run())
                 .toList();
-        wire.delay(Duration.ofMillis(1));
+        databaseProxy.delay(Duration.ofMillis(1));
     }
 
     @AfterAll
     static void stop() {
         instances.forEach(ConfigurableApplicationContext::close);
-        wire.close();
+        databaseProxy.close();
     }
 
     @Test
@@ -123,8 +123,8 @@ class TwoInstancesTests {
 
         Flux.range(0, 200)
                 .flatMap(
-                        request -> client.post()
-                                .uri("http://127.0.0.1:{port}/hot/{request}", port(request % 2), request)
+                        requestNumber -> client.post()
+                                .uri("http://127.0.0.1:{port}/hot/{request}", port(requestNumber % 2), requestNumber)
                                 .retrieve()
                                 .toBodilessEntity(),
                         200)
@@ -137,7 +137,7 @@ class TwoInstancesTests {
     @Test
     void unresponsiveDatabaseBlocksNoEventLoop() {
         Mono<String> call = instances.get(0).getBean(Accounts.class).runLocked("silent", Mono.just("done"));
-        wire.silence(true, true);
+        databaseProxy.silence(true, true);
         CompletableFuture<String> result;
         try {
             result = Mono.fromSupplier(call::toFuture)
@@ -145,7 +145,7 @@ class TwoInstancesTests {
                     .block();
             assertThat(result).isNotDone();
         } finally {
-            wire.heal();
+            databaseProxy.heal();
         }
         assertThat(result.join()).isEqualTo("done");
     }

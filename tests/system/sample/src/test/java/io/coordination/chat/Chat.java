@@ -76,7 +76,7 @@ public class Chat implements WebSocketMessageBrokerConfigurer {
 
         @MessageMapping("/room/{room}")
         @SendTo("/topic/room/{room}")
-        String room(String text) {
+        String sendToRoom(String text) {
             return text;
         }
 

@@ -35,7 +35,7 @@ class PostgresTests {
     }
 
     @Test
-    void lockedRushSellsEverySeatOnce() {
+    void concurrentPurchasesWithLockSellEachSeatOnce() {
         LockedRush.assertSellsEverySeatOnce(http);
     }
 

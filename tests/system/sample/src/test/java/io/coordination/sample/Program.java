@@ -38,9 +38,10 @@ public record Program(String name, List<String> executableNames) {
     }
 
     private Stream<Path> candidatesOnPath() {
-        List<String> folders = List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator));
+        List<String> directories =
+                List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator));
         return executableNames.stream()
-                .flatMap(executable -> folders.stream().map(folder -> Path.of(folder, executable)));
+                .flatMap(executable -> directories.stream().map(directory -> Path.of(directory, executable)));
     }
 
     private String missingMessage() {

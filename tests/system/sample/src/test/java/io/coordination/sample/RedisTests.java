@@ -44,7 +44,7 @@ class RedisTests {
     }
 
     @Test
-    void lockedRushSellsEverySeatOnce() {
+    void concurrentPurchasesWithLockSellEachSeatOnce() {
         assertThat(cluster.instance("box-b").getBean(CoordinationNode.class).store())
                 .isEqualTo("redis");
         LockedRush.assertSellsEverySeatOnce(http);

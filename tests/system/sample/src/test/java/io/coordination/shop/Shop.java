@@ -24,8 +24,8 @@ public class Shop {
 
         @WithLock(name = "order", key = "#order", waitAtMost = "5m")
         @Transactional
-        public void charge(String order, CompletableFuture<?> bank) {
-            bank.join();
+        public void charge(String order, CompletableFuture<?> bankResponse) {
+            bankResponse.join();
         }
 
         @CausalListener(topic = "invoices", name = "bookkeeper", attempts = 2)

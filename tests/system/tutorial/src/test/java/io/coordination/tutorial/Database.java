@@ -34,9 +34,9 @@ final class Database implements AutoCloseable {
     }
 
     /**
-     * Pauses inserts of orders until {@link #releaseOrders()} is called. The shop must already have created its tables.
+     * Pauses inserts of orders until {@link #resumeOrderInserts()} is called. The shop must already have created its tables.
      */
-    void holdOrders() throws SQLException {
+    void pauseOrderInserts() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:shop", "shop", "shop");
                 Statement statement = connection.createStatement()) {
             statement.execute("create trigger if not exists gate before insert on orders for each row call '%s'"
@@ -45,17 +45,17 @@ final class Database implements AutoCloseable {
         GATE.acquireUninterruptibly();
     }
 
-    int heldOrders() {
+    int pausedInsertCount() {
         return GATE.getQueueLength();
     }
 
-    void releaseOrders() {
+    void resumeOrderInserts() {
         GATE.release();
     }
 
     @Override
     public void close() {
-        releaseOrders();
+        resumeOrderInserts();
         server.stop();
     }
 }

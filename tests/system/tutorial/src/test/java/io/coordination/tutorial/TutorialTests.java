@@ -90,10 +90,10 @@ class TutorialTests {
 
     private void refundsAfterKill(Step step) throws Exception {
         restartBoth(step);
-        database.holdOrders();
+        database.pauseOrderInserts();
         run(step.command(0));
         assertThat(instances.get(0).awaitExit()).contains("Charged Ada").doesNotContain("Refunded");
-        database.releaseOrders();
+        database.resumeOrderInserts();
 
         instances.get(1).awaitOutput("Refunded Ada for the piano");
         assertThat(run(step.command(1))).isEqualTo("Ada refunded\n");
@@ -110,23 +110,24 @@ class TutorialTests {
 
     private void pageShowsHolder(Step step) throws Exception {
         restartBoth(step);
-        database.holdOrders();
+        database.pauseOrderInserts();
         Program buyers = project.startShell(step.command(0).script());
 
-        String page = "curl --fail localhost:8080/actuator/coordinationpage -H Accept:";
-        assertThat(project.startShell(page + "text/html").awaitExit()).containsIgnoringCase("<html");
-        eventually(
-                () -> assertThat(project.startShell(page + "application/json").awaitExit())
-                        .contains("clock", "sales-report", "shipping", "Checkout.buy"));
-        database.releaseOrders();
+        String curlPageCommand = "curl --fail localhost:8080/actuator/coordinationpage -H Accept:";
+        assertThat(project.startShell(curlPageCommand + "text/html").awaitExit())
+                .containsIgnoringCase("<html");
+        eventually(() -> assertThat(
+                        project.startShell(curlPageCommand + "application/json").awaitExit())
+                .contains("clock", "sales-report", "shipping", "Checkout.buy"));
+        database.resumeOrderInserts();
         assertMatchesTutorial(step.command(0), buyers.awaitExit());
     }
 
     private void assertSoldTwice(Command command) throws Exception {
-        database.holdOrders();
+        database.pauseOrderInserts();
         Program buyers = project.startShell(command.script());
-        eventually(() -> assertThat(database.heldOrders()).isEqualTo(2));
-        database.releaseOrders();
+        eventually(() -> assertThat(database.pausedInsertCount()).isEqualTo(2));
+        database.resumeOrderInserts();
         assertMatchesTutorial(command, buyers.awaitExit());
     }
 

@@ -318,12 +318,12 @@ class ActuatorTests {
     @Test
     void beansCanBeCreatedManually(
             @Autowired AtomicOperationExecutor executor, @Autowired ApplicationContext application) {
-        SystemTimeSource clocks = new SystemTimeSource();
+        SystemTimeSource timeSource = new SystemTimeSource();
         CoordinationNode node = new CoordinationNode("box-a", "local", "this JVM");
         OperationsView operations = new OperationsView(executor, new OperationTotals(), new OperationHistory(10));
         assertThat(new OperationHistory().newestFirst()).isEmpty();
-        MessagesView messages =
-                new MessagesView(application.getBean(CrossInstanceSynchronizer.class), new MessageHistory(clocks, 10));
+        MessagesView messages = new MessagesView(
+                application.getBean(CrossInstanceSynchronizer.class), new MessageHistory(timeSource, 10));
         StatesView states = new StatesView(List::of, null);
         CoordinationEndpoint manualEndpoint =
                 new CoordinationEndpoint(node, locks, new LockHistory(10), null, operations, messages, null, states);
@@ -339,6 +339,6 @@ class ActuatorTests {
                         .released())
                 .isFalse();
         assertThat(new LockHistory().ended()).isZero();
-        assertThat(new MessageHistory(clocks).skipped()).isEmpty();
+        assertThat(new MessageHistory(timeSource).skipped()).isEmpty();
     }
 }

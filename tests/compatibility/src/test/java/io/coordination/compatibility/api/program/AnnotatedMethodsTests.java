@@ -75,7 +75,7 @@ class AnnotatedMethodsTests {
                 .withUserConfiguration(BoxOffice.class)
                 .withPropertyValues("coordination.store=local", "spring.datasource.generate-unique-name=true")
                 .withBean(Wrong.class)
-                .run(failed -> assertThat(failed)
+                .run(context -> assertThat(context)
                         .getFailure()
                         .hasStackTraceContaining(InvalidAnnotationException.class.getName()));
     }

@@ -45,11 +45,11 @@ class ChannelsTests {
         PeerChannel first = cluster.channel(Cluster.ONE);
         PeerChannel second = cluster.channel(Cluster.TWO);
         List<String> received = new ArrayList<>();
-        List<Resource> woken = new ArrayList<>();
+        List<Resource> notifiedResources = new ArrayList<>();
         List<MemberChange> changes = new ArrayList<>();
         Channel.Receiver receiver = (from, body) -> received.add(from + ": " + new String(body.bytes(), UTF_8));
         second.receive(NEWS, receiver);
-        SharedWakeUps.over(second, Cluster.TWO).subscribe(woken::add);
+        SharedWakeUps.over(second, Cluster.TWO).subscribe(notifiedResources::add);
         SharedWakeUps wakeUps = SharedWakeUps.over(first, Cluster.ONE);
         Channel.Subscription subscription = first.watch(changes::add);
         first.start();
@@ -62,7 +62,7 @@ class ChannelsTests {
         subscription.close();
 
         assertThat(received).containsExactly(Cluster.ONE + ": sold");
-        assertThat(woken).containsExactly(Resource.named("seat"));
+        assertThat(notifiedResources).containsExactly(Resource.named("seat"));
         MemberChange change = changes.get(changes.size() - 1);
         assertThat(change).isEqualTo(new MemberChange(change.before(), change.now()));
         assertThat(change.linked()).isEqualTo(Cluster.TWO);
@@ -258,10 +258,10 @@ class ChannelsTests {
                 .havingCause()
                 .isInstanceOf(MalformedMessageException.class)
                 .withMessage("no greeting");
-        Map<String, String> largest = IntStream.range(0, Greeting.MOST_FIELDS)
+        Map<String, String> maxSizeFields = IntStream.range(0, Greeting.MOST_FIELDS)
                 .boxed()
                 .collect(Collectors.toMap(String::valueOf, field -> "x".repeat(Greeting.LONGEST_FIELD)));
-        assertThat(Greeting.of(largest).fields()).isEqualTo(largest);
+        assertThat(Greeting.of(maxSizeFields).fields()).isEqualTo(maxSizeFields);
         assertThat(List.of(Cause.values()))
                 .contains(
                         Cause.MALFORMED,

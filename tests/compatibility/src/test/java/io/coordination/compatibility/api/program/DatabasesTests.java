@@ -61,13 +61,13 @@ class DatabasesTests {
 
     @Test
     void locksAreStoredInDatabaseAndWritesAreFenced() throws Exception {
-        SystemTimeSource clocks = new SystemTimeSource();
+        SystemTimeSource timeSource = new SystemTimeSource();
         LockTable table = new LockTable(LockTable.DEFAULT_NAME);
         JdbcLeaseStore leaseStore = new JdbcLeaseStore(database, new LockTable(table.name()), TIMEOUT, null);
         JdbcFencingGuard guard = new JdbcFencingGuard(database);
         leaseStore.check();
-        try (SystemScheduler scheduler = new SystemScheduler(clocks);
-                ThreadedLeaseStore store = new ThreadedLeaseStore(leaseStore, "rows", TIMEOUT, clocks, scheduler);
+        try (SystemScheduler scheduler = new SystemScheduler(timeSource);
+                ThreadedLeaseStore store = new ThreadedLeaseStore(leaseStore, "rows", TIMEOUT, timeSource, scheduler);
                 DistributedLockManager locks =
                         new LockManagerBuilder().store(store).build();
                 Lease lease = locks.acquire(SEAT)) {

@@ -190,22 +190,22 @@ class LeaseStoresTests {
         Ticket first = new Ticket(1, SELF);
         Ticket second = new Ticket(first.micros() + 1, first.owner());
         assertThat(first.compareTo(second)).isNegative();
-        List<String> answers = new ArrayList<>();
-        Consumer<AcquireAnswer> acquired = answer -> answers.add(describe(answer));
+        List<String> responses = new ArrayList<>();
+        Consumer<AcquireAnswer> acquireCallback = response -> responses.add(describe(response));
 
-        store.acquire(new LeaseRequest(SEAT, first, Duration.ofSeconds(1), holder, now), acquired);
-        store.acquire(new LeaseRequest(SEAT, second, Duration.ofSeconds(1), holder, now), acquired);
+        store.acquire(new LeaseRequest(SEAT, first, Duration.ofSeconds(1), holder, now), acquireCallback);
+        store.acquire(new LeaseRequest(SEAT, second, Duration.ofSeconds(1), holder, now), acquireCallback);
         store.renew(
                 new LeaseRequest(SEAT, first, Duration.ofSeconds(1), holder, now),
-                answer -> answers.add(describe(answer)));
+                response -> responses.add(describe(response)));
         store.renew(
                 new LeaseRequest(SEAT, second, Duration.ofSeconds(1), holder, now),
-                answer -> answers.add(describe(answer)));
-        store.release(SEAT, first, answer -> answers.add(describe(answer)));
-        acquired.accept(new AcquireAnswer.TakenAway());
-        acquired.accept(new AcquireAnswer.Unknown(new IllegalStateException("late")));
+                response -> responses.add(describe(response)));
+        store.release(SEAT, first, response -> responses.add(describe(response)));
+        acquireCallback.accept(new AcquireAnswer.TakenAway());
+        acquireCallback.accept(new AcquireAnswer.Unknown(new IllegalStateException("late")));
 
-        assertThat(answers)
+        assertThat(responses)
                 .containsExactly("granted", "busy", "renewed", "not held", "released", "taken away", "unknown: late");
         assertThat(store.size()).isOne();
         assertThat(describe(new RenewAnswer.Unknown(new IllegalStateException("late"))))
@@ -214,36 +214,36 @@ class LeaseStoresTests {
                 .isEqualTo("unknown: late");
     }
 
-    private static String describe(AcquireAnswer answer) {
-        if (answer instanceof AcquireAnswer.Granted granted) {
+    private static String describe(AcquireAnswer response) {
+        if (response instanceof AcquireAnswer.Granted granted) {
             assertThat(granted)
                     .isEqualTo(new AcquireAnswer.Granted(
                             granted.tokenBase(), granted.countsFrom(), granted.othersMayWait()));
             return "granted";
         }
-        if (answer instanceof AcquireAnswer.Busy busy) {
+        if (response instanceof AcquireAnswer.Busy busy) {
             assertThat(busy).isEqualTo(new AcquireAnswer.Busy(busy.remaining(), busy.holder()));
             return "busy";
         }
-        return answer instanceof AcquireAnswer.Unknown unknown
+        return response instanceof AcquireAnswer.Unknown unknown
                 ? "unknown: " + unknown.cause().getMessage()
                 : "taken away";
     }
 
-    private static String describe(RenewAnswer answer) {
-        if (answer instanceof RenewAnswer.Renewed renewed) {
+    private static String describe(RenewAnswer response) {
+        if (response instanceof RenewAnswer.Renewed renewed) {
             assertThat(renewed).isEqualTo(new RenewAnswer.Renewed(renewed.countsFrom(), renewed.othersMayWait()));
             return "renewed";
         }
-        return answer instanceof RenewAnswer.Unknown unknown
+        return response instanceof RenewAnswer.Unknown unknown
                 ? "unknown: " + unknown.cause().getMessage()
                 : "not held";
     }
 
-    private static String describe(ReleaseAnswer answer) {
-        return answer.equals(new ReleaseAnswer.Released())
+    private static String describe(ReleaseAnswer response) {
+        return response.equals(new ReleaseAnswer.Released())
                 ? "released"
-                : "unknown: " + ((ReleaseAnswer.Unknown) answer).cause().getMessage();
+                : "unknown: " + ((ReleaseAnswer.Unknown) response).cause().getMessage();
     }
 
     @Test

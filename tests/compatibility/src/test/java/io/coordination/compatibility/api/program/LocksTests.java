@@ -77,9 +77,9 @@ class LocksTests {
         assertThat(tokens.get(0).value() % FencingToken.BLOCK).isZero();
 
         Lease outer = locks.acquireAsync(SEAT, NO_WAIT).join();
-        LeaseFrame frame = outer.enter();
+        LeaseFrame leaseFrame = outer.enter();
         locks.acquire(SEAT, NO_WAIT).close();
-        frame.close();
+        leaseFrame.close();
         Lease second = outer.reenter();
         outer.close();
         assertThat(second.state()).isEqualTo(LeaseState.HELD);

@@ -48,10 +48,10 @@ class MessagesTests {
     private final RecordingObserver observer = new RecordingObserver();
     private final PeerChannel senderChannel = cluster.channel(Cluster.ONE);
     private final PeerChannel receiverChannel = cluster.channel(Cluster.TWO);
-    private final CrossInstanceSynchronizer sender = messages(Cluster.ONE, senderChannel);
-    private final CrossInstanceSynchronizer receiver = messages(Cluster.TWO, receiverChannel);
+    private final CrossInstanceSynchronizer sender = createSynchronizer(Cluster.ONE, senderChannel);
+    private final CrossInstanceSynchronizer receiver = createSynchronizer(Cluster.TWO, receiverChannel);
 
-    private CrossInstanceSynchronizer messages(ProcessId self, PeerChannel channel) {
+    private CrossInstanceSynchronizer createSynchronizer(ProcessId self, PeerChannel channel) {
         DeadLetters deadLetterHandler = deadLetters::add;
         return new SynchronizerBuilder(self, new TextCodec())
                 .channel(channel)

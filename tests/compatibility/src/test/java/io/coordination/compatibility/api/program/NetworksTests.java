@@ -49,7 +49,7 @@ class NetworksTests {
     }
 
     @Test
-    void instanceCanBeUnplugged() {
+    void linkReopensAfterNetworkOutage() {
         Cluster cluster = new Cluster();
         PeerChannel firstChannel = cluster.channel(Cluster.ONE);
         PeerChannel secondChannel = cluster.channel(Cluster.TWO);

@@ -175,7 +175,7 @@ class OperationsTests {
     }
 
     @Test
-    void eachKindOfFailureHasItsOwnException() throws Exception {
+    void eachFailureKindHasItsOwnException() throws Exception {
         assertThatExceptionOfType(OperationFailedException.class)
                 .isThrownBy(() -> operations.execute(Operation.of("print", context -> {
                     throw new IOException("no paper");

@@ -130,14 +130,14 @@ class PeerLeasesTests {
     }
 
     @Test
-    void dataDirectoryBelongsToOneProcess(@TempDir Path folder) {
-        try (DataDirectory directory = new DataDirectory(folder, "one", Runnable::run)) {
+    void dataDirectoryBelongsToOneProcess(@TempDir Path tempDir) {
+        try (DataDirectory directory = new DataDirectory(tempDir, "one", Runnable::run)) {
             long incarnation = directory.nextIncarnation(1);
             assertThat(directory.nextIncarnation(1)).isGreaterThan(incarnation);
             directory.raise(7).toCompletableFuture().join();
             assertThat(directory.stored()).isEqualTo(7);
             assertThatExceptionOfType(DataDirectoryException.class)
-                    .isThrownBy(() -> new DataDirectory(folder, "one", Runnable::run));
+                    .isThrownBy(() -> new DataDirectory(tempDir, "one", Runnable::run));
         }
     }
 }

@@ -135,7 +135,7 @@ class StateMachinesTests {
     }
 
     @Test
-    void rejectedTransitionThrowsOnRequest() throws InterruptedException {
+    void orThrowFailsForRejectedTransition() throws InterruptedException {
         isCardValid = false;
         AtomicStateManager<Order, Event> order = managers.start(definition, "order 17");
         try {

@@ -28,13 +28,13 @@ class TimeAndThreadsTests {
     void virtualTimeRunsDueTasks() {
         VirtualTime time = new VirtualTime();
         List<String> log = new ArrayList<>();
-        Moment begin = time.now();
+        Moment start = time.now();
         Alarm alarm = new Alarm(time, () -> {
             log.add("alarm");
             return Alarm.NEVER;
         });
-        alarm.ringNoLaterThan(Alarm.after(begin.nanos(), Duration.ofSeconds(1)));
-        Scheduler.Scheduled scheduled = time.at(begin.nanos() + 5, () -> log.add("never"));
+        alarm.ringNoLaterThan(Alarm.after(start.nanos(), Duration.ofSeconds(1)));
+        Scheduler.Scheduled scheduled = time.at(start.nanos() + 5, () -> log.add("never"));
         assertThat(time.scheduled()).isEqualTo(2);
         scheduled.cancel();
 
@@ -44,7 +44,7 @@ class TimeAndThreadsTests {
 
         Moment end = time.now();
         assertThat(end).isEqualTo(new Moment(end.nanos(), end.micros()));
-        assertThat(end.nanosSince(begin)).isEqualTo(Duration.ofSeconds(1).toNanos());
+        assertThat(end.nanosSince(start)).isEqualTo(Duration.ofSeconds(1).toNanos());
         assertThat(log).containsExactly("alarm");
         alarm.close();
         time.close();

@@ -103,7 +103,7 @@ class EveningTests {
         }
         System.out.println("evening: " + buyers);
 
-        assertNewsReachAllInstances(seats.subList(SEAT_COUNT - FINAL_SEATS, SEAT_COUNT));
+        assertSeatUpdatesReachAllInstances(seats.subList(SEAT_COUNT - FINAL_SEATS, SEAT_COUNT));
         Awaitility.await("open purchases are undone")
                 .atMost(Duration.ofMinutes(1))
                 .untilAsserted(this::assertConsistent);
@@ -121,7 +121,7 @@ class EveningTests {
                     undone 45 € refunded, at box-[ac]
                     undone seat free again, at box-[ac]""");
             assertThat(processes.get("box-b").isAlive()).isFalse();
-            assertThat(button.awaitRefusal()).contains("Start box-b again");
+            assertThat(button.awaitDisabledReason()).contains("Start box-b again");
         }
     }
 
@@ -174,7 +174,7 @@ class EveningTests {
     }
 
     /** Checks that every instance receives the reservation and then the sale of each seat. */
-    private void assertNewsReachAllInstances(List<Long> finalSeats) throws InterruptedException {
+    private void assertSeatUpdatesReachAllInstances(List<Long> finalSeats) throws InterruptedException {
         for (int i = 0; i < finalSeats.size(); i++) {
             assertThat(buyers.buy(
                             BoxOfficeProcesses.NODE_IDS.get(i % BoxOfficeProcesses.NODE_IDS.size()),
@@ -191,8 +191,9 @@ class EveningTests {
                         assertThat(news).isNotNull();
                         for (long seat : finalSeats) {
                             assertThat(news.valueStream()
-                                            .filter(line -> line.path("seatId").asLong() == seat)
-                                            .map(line -> line.path("change").asString()))
+                                            .filter(update ->
+                                                    update.path("seatId").asLong() == seat)
+                                            .map(update -> update.path("change").asString()))
                                     .containsExactly("RESERVED", "SOLD");
                         }
                     });
@@ -223,10 +224,10 @@ class EveningTests {
                         Long.class))
                 .as("seats that are left reserved")
                 .isEmpty();
-        List<String> fulfilled = jdbc.queryForList(
+        List<String> fulfilledRequestKeys = jdbc.queryForList(
                 "select distinct request_key from timeline_entry join sale using (purchase)", String.class);
         buyers.outcomes()
                 .forEach((key, isSold) ->
-                        assertThat(fulfilled.contains(key)).as(key).isEqualTo(isSold));
+                        assertThat(fulfilledRequestKeys.contains(key)).as(key).isEqualTo(isSold));
     }
 }

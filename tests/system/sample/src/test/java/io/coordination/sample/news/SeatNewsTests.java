@@ -41,7 +41,7 @@ class SeatNewsTests {
 
     private static final int BUYERS_PER_SEAT = 6;
 
-    private static final List<String> SOLD = List.of("RESERVED", "SOLD");
+    private static final List<String> SOLD_CHANGES = List.of("RESERVED", "SOLD");
     private static final List<String> ROLLED_BACK_CHANGES = List.of("RESERVED", "FREE_AGAIN");
     private static final List<String> RECALLED_CHANGES = List.of("RESERVED", "SOLD", "RECALLED", "FREE_AGAIN");
 
@@ -67,9 +67,9 @@ class SeatNewsTests {
         for (int buyer = 0; buyer < BUYERS_PER_SEAT; buyer++) {
             for (int seatIndex = 0; seatIndex < SEAT_COUNT; seatIndex++) {
                 String nodeId = NODE_IDS.get((buyer + seatIndex) % NODE_IDS.size());
-                String request = "/api/seats/" + show.seats().get(seatIndex).id() + "/purchase?buyer=buyer" + buyer
+                String uri = "/api/seats/" + show.seats().get(seatIndex).id() + "/purchase?buyer=buyer" + buyer
                         + "&fault=" + chooseFault(buyer, seatIndex);
-                purchases.add(CompletableFuture.supplyAsync(() -> buy(nodeId, request), buyers));
+                purchases.add(CompletableFuture.supplyAsync(() -> buy(nodeId, uri), buyers));
             }
         }
         successfulPurchaseIds = purchases.stream()
@@ -86,15 +86,15 @@ class SeatNewsTests {
 
     @Test
     void reservationArrivesBeforeItsOutcome() {
-        Map<String, List<String>> onBoxA = purchases("box-a");
+        Map<String, List<String>> onBoxA = changesByPurchase("box-a");
 
         assertThat(onBoxA.values())
-                .contains(SOLD, ROLLED_BACK_CHANGES)
-                .isSubsetOf(SOLD, ROLLED_BACK_CHANGES, RECALLED_CHANGES);
-        assertThat(onBoxA.keySet().stream().filter(purchase -> SOLD.equals(onBoxA.get(purchase))))
+                .contains(SOLD_CHANGES, ROLLED_BACK_CHANGES)
+                .isSubsetOf(SOLD_CHANGES, ROLLED_BACK_CHANGES, RECALLED_CHANGES);
+        assertThat(onBoxA.keySet().stream().filter(purchase -> SOLD_CHANGES.equals(onBoxA.get(purchase))))
                 .containsExactlyInAnyOrderElementsOf(successfulPurchaseIds);
-        assertThat(purchases("box-b")).isEqualTo(onBoxA);
-        assertThat(purchases("box-c")).isEqualTo(onBoxA);
+        assertThat(changesByPurchase("box-b")).isEqualTo(onBoxA);
+        assertThat(changesByPurchase("box-c")).isEqualTo(onBoxA);
     }
 
     @Test
@@ -105,7 +105,7 @@ class SeatNewsTests {
         for (String nodeId : NODE_IDS) {
             assertThat(news(nodeId)
                             .filter(newsItem -> newsItem.path("latest").asBoolean())
-                            .collect(Collectors.toMap(SeatNewsTests::seat, SeatNewsTests::change)))
+                            .collect(Collectors.toMap(SeatNewsTests::seatId, SeatNewsTests::change)))
                     .as("the latest news on %s", nodeId)
                     .isEqualTo(statuses);
         }
@@ -120,10 +120,10 @@ class SeatNewsTests {
     }
 
     /** Returns the id of the purchase if it succeeded. */
-    private Optional<String> buy(String nodeId, String request) {
+    private Optional<String> buy(String nodeId, String uri) {
         var response = cluster.http(nodeId)
                 .post()
-                .uri(request)
+                .uri(uri)
                 .exchange()
                 .expectBody(JsonNode.class)
                 .returnResult();
@@ -148,7 +148,7 @@ class SeatNewsTests {
     }
 
     /** The changes of each purchase, in the order in which the instance received them. */
-    private Map<String, List<String>> purchases(String nodeId) {
+    private Map<String, List<String>> changesByPurchase(String nodeId) {
         return news(nodeId)
                 .collect(Collectors.groupingBy(
                         newsItem -> newsItem.path("purchase").asString(),
@@ -157,10 +157,10 @@ class SeatNewsTests {
 
     private Stream<JsonNode> news(String nodeId) {
         List<Long> seats = show.seats().stream().map(Seat::id).toList();
-        return cluster.get(nodeId, "/api/news").valueStream().filter(newsItem -> seats.contains(seat(newsItem)));
+        return cluster.get(nodeId, "/api/news").valueStream().filter(newsItem -> seats.contains(seatId(newsItem)));
     }
 
-    private static long seat(JsonNode newsItem) {
+    private static long seatId(JsonNode newsItem) {
         return newsItem.path("seatId").asLong();
     }
 

@@ -16,14 +16,14 @@ class DashboardTests {
     private final JsonNode dashboard = DeploymentFiles.dashboard();
 
     @Test
-    void queriesAreValidPromQl(@TempDir Path folder) throws IOException, InterruptedException {
+    void queriesAreValidPromQl(@TempDir Path tempDir) throws IOException, InterruptedException {
         List<Map<String, String>> rules = dashboard.findValuesAsString("expr").stream()
                 // Grafana substitutes these variables
                 .map(query -> query.replaceAll("\\$__(range|rate_interval)", "5m"))
                 .map(query -> Map.of("record", "query", "expr", query))
                 .distinct()
                 .toList();
-        Path file = folder.resolve("queries.json");
+        Path file = tempDir.resolve("queries.json");
         // promtool reads YAML, which is a superset of JSON
         new JsonMapper().writeValue(file, Map.of("groups", List.of(Map.of("name", "dashboard", "rules", rules))));
 

@@ -24,7 +24,7 @@ record Scrape(Map<String, List<Map<String, String>>> series) {
     static Scrape read(String text) {
         return new Scrape(LINE.matcher(text)
                 .results()
-                .collect(groupingBy(line -> line.group(1), mapping(line -> labels(line.group(2)), toList()))));
+                .collect(groupingBy(line -> line.group(1), mapping(line -> parseLabels(line.group(2)), toList()))));
     }
 
     /** The metrics, labels and label values that the query uses and this scrape lacks. */
@@ -43,7 +43,7 @@ record Scrape(Map<String, List<Map<String, String>>> series) {
         return missing;
     }
 
-    private static Map<String, String> labels(String text) {
+    private static Map<String, String> parseLabels(String text) {
         Map<String, String> labels = new TreeMap<>();
         if (text != null) {
             LABEL.matcher(text).results().forEach((MatchResult label) -> labels.put(label.group(1), label.group(2)));

@@ -32,12 +32,12 @@ class OrderRepositoryTests {
     TransactionTemplate transaction;
 
     @Test
-    void onlyOneOfPaymentAndExpiryWins() {
-        long seat = shows.create("Tour", 1).seats().get(0).id();
+    void concurrentPaymentAndExpiryHaveOneWinner() {
+        long seatId = shows.create("Tour", 1).seats().get(0).id();
         OrderRepository orders = cluster.instance("box-a").getBean(OrderRepository.class);
         List<OrderState> finalStates = new ArrayList<>();
         for (int i = 0; i < ORDER_COUNT; i++) {
-            Order order = new Order("race " + i + " of " + seat, "key", seat, "ada", Fault.NONE);
+            Order order = new Order("race " + i + " of " + seatId, "key", seatId, "ada", Fault.NONE);
             transaction.executeWithoutResult(status -> orders.create(order));
             CyclicBarrier barrier = new CyclicBarrier(2);
 
@@ -45,7 +45,7 @@ class OrderRepositoryTests {
             CompletableFuture<Boolean> expired = transitionAsync("box-c", order, OrderState.EXPIRED, barrier);
 
             assertThat(paid.join()).isNotEqualTo(expired.join());
-            finalStates.add(orders.state(order.id()).orElseThrow());
+            finalStates.add(orders.findState(order.id()).orElseThrow());
             assertThat(finalStates.get(i)).isEqualTo(paid.join() ? OrderState.PAID : OrderState.EXPIRED);
         }
         assertThat(finalStates).containsOnly(OrderState.PAID, OrderState.EXPIRED);

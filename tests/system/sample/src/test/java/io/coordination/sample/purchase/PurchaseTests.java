@@ -35,16 +35,16 @@ class PurchaseTests {
     BoxOfficeCluster cluster;
 
     Show show;
-    long seat;
+    long seatId;
 
     @BeforeEach
     void createShow() {
         show = shows.create("Matinee", 2);
-        seat = show.seats().get(0).id();
+        seatId = show.seats().get(0).id();
     }
 
     @Test
-    void purchaseReservesChargesAndIssues() {
+    void purchaseReservesSeatChargesCardAndIssuesTicket() {
         var response = buy("ada", NONE);
 
         assertThat(response.getStatus()).isEqualTo(HttpStatus.OK);
@@ -156,7 +156,7 @@ class PurchaseTests {
     @Test
     void rejectsKeyWithInvalidCharacters() {
         http.post()
-                .uri("/api/seats/{id}/purchase?buyer=ada", seat)
+                .uri("/api/seats/{id}/purchase?buyer=ada", seatId)
                 .header("Idempotency-Key", "a/b")
                 .exchange()
                 .expectStatus()
@@ -175,7 +175,7 @@ class PurchaseTests {
     @Test
     void rejectsUnknownFault() {
         http.post()
-                .uri("/api/seats/{id}/purchase?buyer=ada&fault=EARTHQUAKE", seat)
+                .uri("/api/seats/{id}/purchase?buyer=ada&fault=EARTHQUAKE", seatId)
                 .exchange()
                 .expectStatus()
                 .isBadRequest();
@@ -188,7 +188,7 @@ class PurchaseTests {
 
     private EntityExchangeResult<JsonNode> buy(String buyer, Fault fault) {
         return http.post()
-                .uri("/api/seats/{id}/purchase?buyer={buyer}&fault={fault}", seat, buyer, fault)
+                .uri("/api/seats/{id}/purchase?buyer={buyer}&fault={fault}", seatId, buyer, fault)
                 .exchange()
                 .expectBody(JsonNode.class)
                 .returnResult();
@@ -197,8 +197,8 @@ class PurchaseTests {
     private EntityExchangeResult<JsonNode> buyWithKey(String nodeId, String buyer, Fault fault) {
         return cluster.http(nodeId)
                 .post()
-                .uri("/api/seats/{id}/purchase?buyer={buyer}&fault={fault}", seat, buyer, fault)
-                .header("Idempotency-Key", "key-of-seat-" + seat)
+                .uri("/api/seats/{id}/purchase?buyer={buyer}&fault={fault}", seatId, buyer, fault)
+                .header("Idempotency-Key", "key-of-seat-" + seatId)
                 .exchange()
                 .expectBody(JsonNode.class)
                 .returnResult();
@@ -206,7 +206,7 @@ class PurchaseTests {
 
     private void reserve(String buyer) {
         http.post()
-                .uri("/api/seats/{id}/reservation?buyer={buyer}", seat, buyer)
+                .uri("/api/seats/{id}/reservation?buyer={buyer}", seatId, buyer)
                 .exchange()
                 .expectStatus()
                 .isOk();

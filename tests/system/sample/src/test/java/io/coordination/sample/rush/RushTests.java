@@ -32,7 +32,7 @@ class RushTests {
     BoxOfficeCluster cluster;
 
     @Test
-    void withoutALockSeatsAreSoldTwice() {
+    void seatsAreSoldTwiceWithoutLock() {
         RushResult result = runRush("locked=false&buyers=64&seats=40");
         for (int i = 1; i < MAX_RUSHES && result.seatsSoldTwice() == 0; i++) {
             result = runRush("locked=false&buyers=64&seats=40");
@@ -44,7 +44,7 @@ class RushTests {
     }
 
     @Test
-    void withTheLockEverySeatIsSoldExactlyOnce() {
+    void eachSeatIsSoldExactlyOnceWithLock() {
         RushResult result = runRush("locked=true&buyers=64&seats=40");
 
         assertThat(result.seatsSoldTwice()).isZero();
@@ -81,7 +81,7 @@ class RushTests {
         runRush("locked=true&buyers=2&seats=1");
         RushResult result = runRush("locked=true&buyers=2&seats=2");
 
-        var board = cluster.http(nodeId)
+        var snapshot = cluster.http(nodeId)
                 .get()
                 .uri("/api/rushes")
                 .exchange()
@@ -89,8 +89,8 @@ class RushTests {
                 .returnResult()
                 .getResponseBody();
 
-        assertThat(board.running()).isNull();
-        assertThat(board.results()).first().isEqualTo(result);
+        assertThat(snapshot.running()).isNull();
+        assertThat(snapshot.results()).first().isEqualTo(result);
     }
 
     @ParameterizedTest

@@ -32,13 +32,13 @@ class FencingTests {
     @Test
     void databaseRejectsStaleToken() {
         var show = shows.create("Late night", 1);
-        long seat = show.seats().get(0).id();
+        long seatId = show.seats().get(0).id();
         var newerToken = new FencingToken(Long.MAX_VALUE);
         transaction.executeWithoutResult(
-                status -> fencingGuard.check(Resource.of("seat", Long.toString(seat)), newerToken));
+                status -> fencingGuard.check(Resource.of("seat", Long.toString(seatId)), newerToken));
 
         http.post()
-                .uri("/api/seats/{id}/purchase?buyer=ada", seat)
+                .uri("/api/seats/{id}/purchase?buyer=ada", seatId)
                 .exchange()
                 .expectStatus()
                 .isEqualTo(HttpStatus.CONFLICT)
@@ -46,9 +46,9 @@ class FencingTests {
                 .jsonPath("$.detail")
                 .value(detail -> assertThat(detail.toString()).contains("a later holder of the lease has written"));
 
-        assertThat(shows.find(show.id()).orElseThrow().seats()).singleElement().satisfies(current -> {
-            assertThat(current.status()).isEqualTo(SeatStatus.FREE);
-            assertThat(current.sales()).isZero();
+        assertThat(shows.find(show.id()).orElseThrow().seats()).singleElement().satisfies(currentSeat -> {
+            assertThat(currentSeat.status()).isEqualTo(SeatStatus.FREE);
+            assertThat(currentSeat.sales()).isZero();
         });
     }
 }

@@ -20,11 +20,11 @@ class LockMetersTests {
 
     @Test
     void purchaseCountsAsLockAcquisition() {
-        long seat = shows.create("Premiere", 1).seats().get(0).id();
+        long seatId = shows.create("Premiere", 1).seats().get(0).id();
         double before = acquisitionCount();
 
         http.post()
-                .uri("/api/seats/{id}/purchase?buyer=ada", seat)
+                .uri("/api/seats/{id}/purchase?buyer=ada", seatId)
                 .exchange()
                 .expectStatus()
                 .isOk();

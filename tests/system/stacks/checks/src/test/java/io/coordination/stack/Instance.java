@@ -36,7 +36,7 @@ final class Instance implements AutoCloseable {
 
     private final String name;
     private final int port = PORTS.next();
-    private final Path log;
+    private final Path logFile;
     private final Process process;
 
     /**
@@ -46,7 +46,7 @@ final class Instance implements AutoCloseable {
      */
     Instance(String name, List<Path> classPath, String mainClass, List<String> properties) throws IOException {
         this.name = name;
-        this.log = Files.createDirectories(Path.of("target", "processes")).resolve(name + ".log");
+        this.logFile = Files.createDirectories(Path.of("target", "processes")).resolve(name + ".log");
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
@@ -61,8 +61,9 @@ final class Instance implements AutoCloseable {
                 .put(
                         "CLASSPATH",
                         classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-        this.process =
-                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        this.process = builder.redirectErrorStream(true)
+                .redirectOutput(logFile.toFile())
+                .start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     }
 
@@ -71,8 +72,9 @@ final class Instance implements AutoCloseable {
     }
 
     void awaitStart() throws IOException {
-        await().atMost(START_TIMEOUT).until(() -> !process.isAlive() || log().contains(": Started "));
-        assertThat(process.isAlive()).as(log()).isTrue();
+        await().atMost(START_TIMEOUT)
+                .until(() -> !process.isAlive() || readLog().contains(": Started "));
+        assertThat(process.isAlive()).as(readLog()).isTrue();
     }
 
     /** Waits for the process to exit and returns its log. */
@@ -80,11 +82,11 @@ final class Instance implements AutoCloseable {
         assertThat(process.waitFor(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .as("%s has exited", name)
                 .isTrue();
-        return log();
+        return readLog();
     }
 
-    String log() throws IOException {
-        return new String(Files.readAllBytes(log), UTF_8);
+    String readLog() throws IOException {
+        return new String(Files.readAllBytes(logFile), UTF_8);
     }
 
     URI address(String scheme, String path) {

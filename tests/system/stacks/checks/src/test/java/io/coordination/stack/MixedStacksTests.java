@@ -88,7 +88,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("pairs")
-    void lockExcludesMethodsAndSpringIntegration(Instance holder, Instance other) throws Exception {
+    void heldLockBlocksAnnotatedMethodAndLockRegistry(Instance holder, Instance other) throws Exception {
         String seat = holder + "-" + other;
         holder.post("/hold?name=seat&key=" + seat);
 
@@ -103,7 +103,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("pairs")
-    void lockWithoutAKeyExcludesShedLock(Instance holder, Instance other) throws Exception {
+    void heldLockWithoutKeyBlocksShedLock(Instance holder, Instance other) throws Exception {
         String name = holder + "-" + other;
         holder.post("/hold?name=" + name);
 
@@ -130,7 +130,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("pairs")
-    void repeatedOperationGetsTheResultOfAnotherStack(Instance first, Instance second) throws Exception {
+    void repeatedOperationReturnsResultFromOtherStack(Instance first, Instance second) throws Exception {
         String id = first + "-" + second;
 
         assertThat(first.post("/charge?id=" + id)).isEqualTo(id);

@@ -47,7 +47,7 @@ class SingleStackTests {
     }
 
     @Test
-    void jackson2NeedsNeitherABeanNorItsModules() throws Exception {
+    void jackson2WorksWithoutMapperBeanOrModules() throws Exception {
         // Spring Boot's own WebSocket support requires the mapper bean
         String excludedJars = "spring-boot-(jackson2|websocket)|jackson-(datatype|module)";
         try (Instance instance = startSmallApplication("databind", classPathWithout(Stack.JACKSON2, excludedJars))) {
@@ -71,7 +71,7 @@ class SingleStackTests {
 
             assertThat(page.statusCode()).isEqualTo(501);
             assertThat(page.body()).contains("cannot show the page without Jackson. Add spring-boot-starter-jackson");
-            assertThat(instance.log()).contains(page.body());
+            assertThat(instance.readLog()).contains(page.body());
         }
     }
 
@@ -80,8 +80,8 @@ class SingleStackTests {
         return new Instance(name, Stream.concat(classPath, h2).toList(), "small.SmallApplication", List.of());
     }
 
-    private static Stream<Path> classPathWithout(Stack stack, String jars) {
-        return stack.runtimeClassPath().stream().filter(jar -> !hasNamePrefix(jar, jars));
+    private static Stream<Path> classPathWithout(Stack stack, String excludedJarPattern) {
+        return stack.runtimeClassPath().stream().filter(jar -> !hasNamePrefix(jar, excludedJarPattern));
     }
 
     private static boolean hasNamePrefix(Path jar, String prefixPattern) {

@@ -156,7 +156,7 @@ class ApplicationTests {
     }
 
     @Test
-    void pageShowsInstanceAndIgnoresForeignActionToken() throws InterruptedException {
+    void pageShowsInstanceAndIgnoresWrongActionToken() throws InterruptedException {
         DistributedLockManager locks = beans.getBean(DistributedLockManager.class);
         PageSettings settings = beans.getBean(CoordinationProperties.class).page();
         CoordinationPageEndpoint page = new CoordinationPageEndpoint(
@@ -203,14 +203,14 @@ class ApplicationTests {
     }
 
     @Test
-    void brokerSpansInstancesOfChannel() {
+    void spanningBrokerInterceptsTheBrokerChannel() {
         VirtualTime time = new VirtualTime();
         InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 1_000_000_000);
-        ExecutorSubscribableChannel frames = new ExecutorSubscribableChannel();
+        ExecutorSubscribableChannel brokerChannel = new ExecutorSubscribableChannel();
         DefaultSimpUserRegistry local = new DefaultSimpUserRegistry();
         SpanningBroker custom = new SpanningBroker(
                 new SimpleBrokerMessageHandler(
-                        new ExecutorSubscribableChannel(), new ExecutorSubscribableChannel(), frames, List.of()),
+                        new ExecutorSubscribableChannel(), new ExecutorSubscribableChannel(), brokerChannel, List.of()),
                 new SpanningUserRegistry(local, local),
                 new PeerChannelBuilder(new ProcessId("one", 1), network.transport("one"), time, time)
                         .discovering(() -> {})
@@ -218,7 +218,7 @@ class ApplicationTests {
 
         custom.start(time, time);
 
-        assertThat(frames.getInterceptors()).containsExactly(custom);
+        assertThat(brokerChannel.getInterceptors()).containsExactly(custom);
         SpanningBroker.Counts counts =
                 beans.getBean(SpanningBroker.BEAN_NAME, SpanningBroker.class).counts();
         assertThat(List.of(counts.sent(), counts.received(), counts.dropped(), counts.refusedSubscriptions()))

@@ -71,7 +71,8 @@ class InstanceDiscoveryTests {
                 .generateUniqueName(true)
                 .addScripts(LockTable.SCRIPT, MailboxTable.SCRIPT)
                 .build();
-        List<Discovery> instances = List.of(instance(FIRST_PROCESS, database), instance(SECOND_PROCESS, database));
+        List<Discovery> instances =
+                List.of(createDiscovery(FIRST_PROCESS, database), createDiscovery(SECOND_PROCESS, database));
 
         instances.forEach(instance -> {
             instance.channel().start();
@@ -80,20 +81,20 @@ class InstanceDiscoveryTests {
         time.advance(Duration.ofSeconds(5));
 
         Discovery firstInstance = instances.get(0);
-        Member secondInstance = firstInstance.channel().members().get(0);
-        assertThat(secondInstance.linked()).isEqualTo(SECOND_PROCESS);
-        assertThat(secondInstance)
+        Member remoteMember = firstInstance.channel().members().get(0);
+        assertThat(remoteMember.linked()).isEqualTo(SECOND_PROCESS);
+        assertThat(remoteMember)
                 .isEqualTo(new Member(
-                        secondInstance.node(),
-                        secondInstance.process(),
-                        secondInstance.state(),
-                        secondInstance.address(),
-                        secondInstance.roundTrip(),
-                        secondInstance.clockDifference(),
-                        secondInstance.sameGroup(),
-                        secondInstance.problem(),
-                        secondInstance.detour()));
-        assertThat(secondInstance.address()).hasScheme(Contact.STORE);
+                        remoteMember.node(),
+                        remoteMember.process(),
+                        remoteMember.state(),
+                        remoteMember.address(),
+                        remoteMember.roundTrip(),
+                        remoteMember.clockDifference(),
+                        remoteMember.sameGroup(),
+                        remoteMember.problem(),
+                        remoteMember.detour()));
+        assertThat(remoteMember.address()).hasScheme(Contact.STORE);
         assertThat(firstInstance.problem()).isNull();
         assertThat(new PeerStatus("one", "shop", firstInstance).hasQuorum()).isTrue();
         List<CompletableFuture<?>> shutdowns = List.of(firstInstance.unregister(), firstInstance.leave());
@@ -102,7 +103,7 @@ class InstanceDiscoveryTests {
         database.shutdown();
     }
 
-    private Discovery instance(ProcessId self, DataSource database) {
+    private Discovery createDiscovery(ProcessId self, DataSource database) {
         MailboxTable table = new MailboxTable(MailboxTable.DEFAULT_NAME);
         return new Discovery(
                 self,
@@ -117,10 +118,10 @@ class InstanceDiscoveryTests {
 
     @Test
     void channelLinksWithGivenContacts() {
-        PeerChannel firstInstance = createChannel(FIRST_PROCESS);
-        PeerChannel secondInstance = createChannel(SECOND_PROCESS);
+        PeerChannel firstChannel = createChannel(FIRST_PROCESS);
+        PeerChannel secondChannel = createChannel(SECOND_PROCESS);
         List<String> receivedMessages = new ArrayList<>();
-        secondInstance.receive(NEWS, new Channel.BulkReceiver() {
+        secondChannel.receive(NEWS, new Channel.BulkReceiver() {
             @Override
             public void received(
                     ProcessId from, List<Body> bodies, Consumer<? super MalformedMessageException> malformed) {
@@ -134,27 +135,27 @@ class InstanceDiscoveryTests {
         });
         SharedWakeUps senderWakeUps = SharedWakeUps.partial(FIRST_PROCESS);
         SharedWakeUps receiverWakeUps = SharedWakeUps.partial(SECOND_PROCESS);
-        senderWakeUps.useLinks(firstInstance);
-        receiverWakeUps.useLinks(secondInstance);
+        senderWakeUps.useLinks(firstChannel);
+        receiverWakeUps.useLinks(secondChannel);
         receiverWakeUps.subscribe(resource -> receivedMessages.add(resource.name()));
-        firstInstance.start();
-        secondInstance.start();
+        firstChannel.start();
+        secondChannel.start();
         Contact contact = new Contact(
                 SECOND_PROCESS, List.of(InMemoryNetwork.address("two")), Secret.of("a secret for tests only"));
-        firstInstance.discovered(List.of(new Contact(contact.process(), contact.addresses(), contact.secret())));
-        secondInstance.discovered(
+        firstChannel.discovered(List.of(new Contact(contact.process(), contact.addresses(), contact.secret())));
+        secondChannel.discovered(
                 List.of(new Contact(FIRST_PROCESS, List.of(InMemoryNetwork.address("one")), contact.secret())));
         time.advance(Duration.ofSeconds(5));
 
-        firstInstance.send("two", Lane.DATA, NEWS, Body.of("sold".getBytes(UTF_8)));
+        firstChannel.send("two", Lane.DATA, NEWS, Body.of("sold".getBytes(UTF_8)));
         senderWakeUps.free(Resource.named("seat"));
         time.advance(Duration.ofSeconds(1));
 
         assertThat(receivedMessages).containsExactlyInAnyOrder("sold", "seat");
-        assertThat(((Channel) firstInstance).discovers()).isTrue();
-        firstInstance.disconnect("it is moving.");
+        assertThat(((Channel) firstChannel).discovers()).isTrue();
+        firstChannel.disconnect("it is moving.");
         time.advance(Duration.ofSeconds(5));
-        assertThat(firstInstance.counts().opened()).isGreaterThan(1);
+        assertThat(firstChannel.counts().opened()).isGreaterThan(1);
     }
 
     private PeerChannel createChannel(ProcessId self) {

@@ -117,7 +117,7 @@ class StoresTests {
     }
 
     @Test
-    void guardAndInboxUseTransactionsDataSource() throws Exception {
+    void guardAndInboxUseDataSourceOfTransaction() throws Exception {
         FenceTable fenceTable = new FenceTable(FenceTable.DEFAULT_NAME, "shop");
         JdbcFencingGuard guard = new JdbcFencingGuard(List.of(database), fenceTable);
         Inbox inbox =

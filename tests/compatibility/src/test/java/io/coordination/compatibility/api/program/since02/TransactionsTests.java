@@ -68,7 +68,7 @@ class TransactionsTests {
         KeptDeadLetters keptDeadLetters = new KeptDeadLetters(10);
         try (DistributedLockManager locks =
                         new LockManagerBuilder().process(SELF).build();
-                CrossInstanceSynchronizer messages = new SynchronizerBuilder(SELF, new PlainPayloadCodec())
+                CrossInstanceSynchronizer synchronizer = new SynchronizerBuilder(SELF, new PlainPayloadCodec())
                         .publishing(
                                 Map.of(
                                         "news",
@@ -81,18 +81,18 @@ class TransactionsTests {
                         .outbox(outbox, locks)
                         .keepDeadLetters(keptDeadLetters)
                         .build()) {
-            messages.subscribe(Subscriber.of("sales", String.class, message -> {
+            synchronizer.subscribe(Subscriber.of("sales", String.class, message -> {
                         log.add(message.payload());
                         throw new IllegalStateException("The books are closed.");
                     })
                     .withOptions(SubscriberOptions.defaults().withAttempts(1)));
-            messages.start();
+            synchronizer.start();
 
             CompletionStage<MessageId> rolledBackPublish = transaction.execute(status -> {
                 status.setRollbackOnly();
-                return messages.publish("seats", "A-12");
+                return synchronizer.publish("seats", "A-12");
             });
-            transaction.executeWithoutResult(status -> messages.publish("sales", "A-13"));
+            transaction.executeWithoutResult(status -> synchronizer.publish("sales", "A-13"));
 
             assertThat(rolledBackPublish)
                     .failsWithin(TIMEOUT)
@@ -106,8 +106,8 @@ class TransactionsTests {
             assertThat(keptDeadLetters.giveAgain(keptDeadLetters.letters().get(0)))
                     .succeedsWithin(TIMEOUT);
             assertThat(log).containsExactly("A-13", "A-13");
-            assertThat(messages.tryPublish("news", "closed")).isTrue();
-            assertThat(messages.finish()).succeedsWithin(TIMEOUT);
+            assertThat(synchronizer.tryPublish("news", "closed")).isTrue();
+            assertThat(synchronizer.finish()).succeedsWithin(TIMEOUT);
         }
     }
 

@@ -68,7 +68,7 @@ final class ActuatorPage {
      */
     void awaitText(String id, String pattern) {
         awaitPage().untilAsserted(() -> {
-            script("return document.getElementById('search').onchange()");
+            executeScript("return document.getElementById('search').onchange()");
             assertThat(text(id)).containsPattern(pattern);
         });
     }
@@ -96,7 +96,7 @@ final class ActuatorPage {
         browser.switchTo().activeElement().sendKeys(Keys.ENTER);
     }
 
-    Object script(String script) {
+    Object executeScript(String script) {
         return browser.executeScript(script);
     }
 

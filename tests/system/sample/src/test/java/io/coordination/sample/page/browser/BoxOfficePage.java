@@ -33,13 +33,13 @@ final class BoxOfficePage {
         // Leave the old page first, so that its pending requests do not count for this test
         driver.get("about:blank");
         page.browserLog().drainErrors();
-        page.viewport(1280, 900);
+        page.setViewport(1280, 900);
         page.setColorScheme("light");
         driver.get(address);
         page.eventually()
-                .untilAsserted(
-                        () -> assertThat((String) page.script("return document.getElementById('node').dataset.live"))
-                                .isEqualTo("yes"));
+                .untilAsserted(() -> assertThat(
+                                (String) page.executeScript("return document.getElementById('node').dataset.live"))
+                        .isEqualTo("yes"));
         return page;
     }
 
@@ -68,12 +68,12 @@ final class BoxOfficePage {
      * because the page may replace it at any time.
      */
     String text(String css) {
-        return script("return document.querySelector(arguments[0])?.innerText ?? ''", css);
+        return executeScript("return document.querySelector(arguments[0])?.innerText ?? ''", css);
     }
 
     /** The entries of a description list, by term. */
     Map<String, String> descriptionList(String css) {
-        return script("""
+        return executeScript("""
                 const facts = [...document.querySelectorAll(`${arguments[0]} > div`)];
                 return Object.fromEntries(facts.map((fact) => ['dt', 'dd'].map((part) => fact.querySelector(part).innerText)));
                 """, css);
@@ -81,18 +81,18 @@ final class BoxOfficePage {
 
     /** The text of a held lock, or empty if the page does not show it. */
     String lockText(String title) {
-        return script("""
+        return executeScript("""
                 const locks = [...document.querySelectorAll('.lock')];
                 return locks.find((lock) => lock.querySelector('b').innerText === arguments[0])?.innerText ?? '';
                 """, title);
     }
 
     int count(String css) {
-        return this.<Long>script("return document.querySelectorAll(arguments[0]).length", css)
+        return this.<Long>executeScript("return document.querySelectorAll(arguments[0]).length", css)
                 .intValue();
     }
 
-    void enter(String css, String text) {
+    void enterText(String css, String text) {
         WebElement input = find(css);
         input.clear();
         input.sendKeys(text);
@@ -115,7 +115,7 @@ final class BoxOfficePage {
             action.run();
         } finally {
             // The function is undefined if the action has left the page
-            script("window.resumeResponses?.()");
+            executeScript("window.resumeResponses?.()");
         }
     }
 
@@ -130,7 +130,7 @@ final class BoxOfficePage {
     }
 
     /** Sets the size of the viewport. Narrow widths emulate a phone. */
-    void viewport(int width, int height) {
+    void setViewport(int width, int height) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 600));
@@ -149,21 +149,21 @@ final class BoxOfficePage {
 
     /** A PNG of the whole page, including the part below the viewport. */
     byte[] screenshot() {
-        List<Long> viewport = script(
+        List<Long> pageSize = executeScript(
                 "const { scrollWidth, scrollHeight } = document.documentElement; return [scrollWidth, scrollHeight]");
         Map<String, Object> clip =
-                Map.of("x", 0, "y", 0, "width", viewport.get(0), "height", viewport.get(1), "scale", 1);
+                Map.of("x", 0, "y", 0, "width", pageSize.get(0), "height", pageSize.get(1), "scale", 1);
         Map<String, Object> response = executeCdpCommand(
                 "Page.captureScreenshot", Map.of("format", "png", "captureBeyondViewport", true, "clip", clip));
         return Base64.getDecoder().decode((String) response.get("data"));
     }
 
     <T> T runWithScriptFile(String file, String script, Object... arguments) {
-        return script(readScript(file) + script, arguments);
+        return executeScript(readScript(file) + script, arguments);
     }
 
     @SuppressWarnings("unchecked")
-    <T> T script(String script, Object... arguments) {
+    <T> T executeScript(String script, Object... arguments) {
         return (T) ((JavascriptExecutor) driver).executeScript(script, arguments);
     }
 

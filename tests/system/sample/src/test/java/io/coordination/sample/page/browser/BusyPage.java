@@ -35,7 +35,7 @@ final class BusyPage implements AutoCloseable {
     /** Makes a failing purchase on the page, and waits until all parts of the page are filled. */
     void awaitFilled(BoxOfficePage page) {
         // Use a script, because a real click would move the starting point of the Tab key
-        page.script("""
+        page.executeScript("""
                 document.getElementById('fault').value = 'OUT_OF_PAPER';
                 [arguments[0], '#buy'].forEach((css) => document.querySelector(css).click());
                 """, failingSeatSelector);

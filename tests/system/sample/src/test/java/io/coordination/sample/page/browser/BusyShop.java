@@ -77,37 +77,37 @@ final class BusyShop implements AutoCloseable {
     }
 
     /** @param number the instance number, from 1 to 3 */
-    ConfigurableApplicationContext web(int number) {
+    ConfigurableApplicationContext instance(int number) {
         return instances.get(number - 1);
     }
 
     DistributedLockManager locks(int number) {
-        return web(number).getBean(DistributedLockManager.class);
+        return instance(number).getBean(DistributedLockManager.class);
     }
 
-    void inBackground(Callable<?> task) {
+    void runInBackground(Callable<?> task) {
         Future<?> unused = executor.submit(task);
     }
 
     /** Makes the second instance hold the order's lock until the shop is closed, while the other two wait for it. */
     void holdOrderLock(String order) {
-        inBackground(() -> charge(2, order));
+        runInBackground(() -> charge(2, order));
         awaitPage()
                 .until(() -> locks(2).status(Resource.of("order", order))
                         .map(LockStatus::held)
                         .isPresent());
-        List.of(1, 3).forEach(number -> inBackground(() -> charge(number, order)));
+        List.of(1, 3).forEach(number -> runInBackground(() -> charge(number, order)));
     }
 
     private String charge(int number, String order) {
-        web(number).getBean(Payments.class).charge(order, shutdown);
+        instance(number).getBean(Payments.class).charge(order, shutdown);
         return order;
     }
 
     /** Starts three callers that compete for two permits. */
     void exhaustPermits(String customer) {
         List.of(1, 2, 3)
-                .forEach(number -> inBackground(() -> locks(number)
+                .forEach(number -> runInBackground(() -> locks(number)
                         .call(Resource.of("export", customer), LONG_WAIT.withPermits(2), lease -> shutdown.join())));
     }
 
@@ -117,7 +117,8 @@ final class BusyShop implements AutoCloseable {
      */
     void queueOperations(String key) {
         for (int i = 0; i < 3; i++) {
-            Object unused = web(1).getBean(AtomicOperationExecutor.class)
+            Object unused = instance(1)
+                    .getBean(AtomicOperationExecutor.class)
                     .submit(Operation.of("import", context -> shutdown.join())
                             .withKey(key)
                             .withTimeout(null));
@@ -127,8 +128,8 @@ final class BusyShop implements AutoCloseable {
     /** Produces a stuck operation and a stored dead letter. */
     void simulateBankFailure(String order) {
         Payments.BANK_IS_DOWN.set(true);
-        assertThatThrownBy(() -> web(1).getBean(Tickets.class).sell(order)).hasMessage("No paper");
-        web(1).getBean(CrossInstanceSynchronizer.class).publish("refunds", order);
+        assertThatThrownBy(() -> instance(1).getBean(Tickets.class).sell(order)).hasMessage("No paper");
+        instance(1).getBean(CrossInstanceSynchronizer.class).publish("refunds", order);
     }
 
     @Override

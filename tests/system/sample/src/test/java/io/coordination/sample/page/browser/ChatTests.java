@@ -116,13 +116,13 @@ class ChatTests {
     /** Sends a marker from each window until all windows have it. Then they have also received all earlier frames. */
     private void awaitDelivery() {
         for (int i = 0; i < 3; i++) {
-            Object[] mark = {i, UUID.randomUUID().toString()};
+            Object[] markerArguments = {i, UUID.randomUUID().toString()};
             eventually().until(() -> (Boolean) browser.executeScript("""
                     const [from, body] = arguments;
                     if (windows.every((each) => each.mark === body)) return true;
                     if (windows[from].connected) windows[from].publish({ destination: '/topic/marks', body });
                     return false;
-                    """, mark));
+                    """, markerArguments));
         }
     }
 

@@ -30,7 +30,7 @@ public final class CrashButton implements AutoCloseable {
     }
 
     /** Waits until the button is disabled, and returns the reason that the page gives. */
-    public String awaitRefusal() {
+    public String awaitDisabledReason() {
         page.eventually().until(() -> page.count("#crash[aria-disabled=true]") == 1);
         return page.text("#crash-hint");
     }

@@ -27,7 +27,7 @@ class DashboardScreenshots {
     static class Mailer {
         @CausalListener(topic = "orders", name = "mailer")
         public void mail(String order) throws InterruptedException {
-            work(700);
+            simulateWork(700);
         }
     }
 
@@ -57,35 +57,39 @@ class DashboardScreenshots {
 
     private static void serveCustomers(BusyShop shop, double load) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
-        int web = random.nextInt(1, 4);
+        int instanceNumber = random.nextInt(1, 4);
         if (random.nextDouble() < load) {
             Resource stock = Resource.of("stock", "sku-" + (2041 + 17 * (int) (4 * Math.pow(random.nextDouble(), 2))));
             for (Resource lock : List.of(stock, Resource.of("cart", "" + random.nextInt(100_000)))) {
-                shop.inBackground(() -> shop.locks(web).call(lock, SHORT_WAIT, lease -> work(300)));
+                shop.runInBackground(
+                        () -> shop.locks(instanceNumber).call(lock, SHORT_WAIT, lease -> simulateWork(300)));
             }
         }
         if (random.nextDouble() < load * 0.33) {
-            shop.web(web).getBean(CrossInstanceSynchronizer.class).publish("orders", "placed");
-            Object unused = shop.web(1)
+            shop.instance(instanceNumber)
+                    .getBean(CrossInstanceSynchronizer.class)
+                    .publish("orders", "placed");
+            Object unused = shop.instance(1)
                     .getBean(AtomicOperationExecutor.class)
-                    .submit(Operation.of("invoice", context -> work(680)).withKey("ledger"));
+                    .submit(Operation.of("invoice", context -> simulateWork(680))
+                            .withKey("ledger"));
         }
     }
 
-    private static String work(int maxMillis) throws InterruptedException {
+    private static String simulateWork(int maxMillis) throws InterruptedException {
         Thread.sleep(ThreadLocalRandom.current().nextInt(maxMillis));
         return "done";
     }
 
     private static void takeScreenshots(BusyShop shop) throws IOException {
         ActuatorPage page = new ActuatorPage();
-        page.open(shop.web(1));
+        page.open(shop.instance(1));
         page.awaitText("problems", "order 10482");
         for (String scheme : List.of("light", "dark")) {
             for (int width : List.of(1366, 390)) {
                 page.emulateScreen(width, 800, scheme);
                 page.emulateScreen(
-                        width, ((Number) page.script("return document.body.scrollHeight")).intValue(), scheme);
+                        width, ((Number) page.executeScript("return document.body.scrollHeight")).intValue(), scheme);
                 page.saveScreenshot("page-" + width + "-" + scheme);
             }
         }

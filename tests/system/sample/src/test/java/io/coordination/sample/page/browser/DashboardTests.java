@@ -59,7 +59,7 @@ class DashboardTests {
         shop.exhaustPermits(LONG_KEY);
         shop.simulateBankFailure(LONG_KEY);
         shop.queueOperations(LONG_KEY);
-        shop.web(1).getBean(CrossInstanceSynchronizer.class).publish("invoices", LONG_KEY);
+        shop.instance(1).getBean(CrossInstanceSynchronizer.class).publish("invoices", LONG_KEY);
     }
 
     @AfterAll
@@ -69,7 +69,7 @@ class DashboardTests {
 
     @BeforeEach
     void openPage() {
-        page.open(shop.web(1));
+        page.open(shop.instance(1));
         page.awaitText("problems", "has been held by web-2.*2 callers.*is stuck.*stored dead letter.*1 dead letter");
         page.awaitText("permits", "2 of 2 1");
     }
@@ -95,19 +95,19 @@ class DashboardTests {
     @ValueSource(ints = {390, 850, 1160})
     void nothingIsCutOff(int width) {
         page.emulateScreen(width, 800, "light");
-        page.script("document.querySelectorAll('details').forEach((details) => { details.open = true; })");
+        page.executeScript("document.querySelectorAll('details').forEach((details) => { details.open = true; })");
 
         assertThat(page.findAll("main table"))
                 .hasSize(11)
                 .allSatisfy(table -> assertThat(table.getAriaRole()).isEqualTo("table"));
-        assertThat(page.script(FIND_CLIPPED_ELEMENTS)).isEqualTo(List.of());
+        assertThat(page.executeScript(FIND_CLIPPED_ELEMENTS)).isEqualTo(List.of());
     }
 
     @Test
     void allTextHasSufficientContrast() {
         for (String scheme : List.of("light", "dark")) {
             page.emulateScreen(1366, 800, scheme);
-            assertThat(page.script(FIND_LOW_CONTRAST_TEXT)).as(scheme).isEqualTo(List.of());
+            assertThat(page.executeScript(FIND_LOW_CONTRAST_TEXT)).as(scheme).isEqualTo(List.of());
         }
     }
 
@@ -116,7 +116,8 @@ class DashboardTests {
         page.find("#problems summary").sendKeys(Keys.ENTER);
 
         page.awaitText("problems", "Stack \\S+CompletableFuture.join");
-        assertThat(page.script("return document.activeElement.textContent")).isEqualTo("Details");
+        assertThat(page.executeScript("return document.activeElement.textContent"))
+                .isEqualTo("Details");
     }
 
     @Test
@@ -125,7 +126,7 @@ class DashboardTests {
                 .matches("Overview Problems ?\\d+ Locks Jobs Operations Messages Instances Events");
 
         page.find("a[href='#messages-section']").sendKeys(Keys.ENTER);
-        assertThat(page.script("return document.querySelector(':target h2').textContent"))
+        assertThat(page.executeScript("return document.querySelector(':target h2').textContent"))
                 .isEqualTo("Messages");
     }
 
@@ -141,7 +142,7 @@ class DashboardTests {
     void readOnlyPageNamesEndpointsInsteadOfButtons() {
         assertThat(page.text("problems")).contains("Release by force").doesNotContain("lockrelease");
 
-        page.open(shop.web(3));
+        page.open(shop.instance(3));
         page.awaitText("problems", "restart web-2, or enable and call the Actuator endpoint lockrelease on web-2");
         assertThat(page.findAll("#problems button")).isEmpty();
         assertThat(page.findAll("#durableListeners th"))

@@ -160,8 +160,9 @@ class IncidentTests {
         page.emulateScreen(390, 844, "dark");
         page.awaitText("problems", "Deadlock: .*web-2 holds account 2 and waits for account 3");
         page.awaitText("verdict", "1 problem");
-        assertThat(page.script("return document.documentElement.scrollWidth")).isEqualTo(390L);
-        page.script("document.getElementById('problems-section').scrollIntoView()");
+        assertThat(page.executeScript("return document.documentElement.scrollWidth"))
+                .isEqualTo(390L);
+        page.executeScript("document.getElementById('problems-section').scrollIntoView()");
         page.saveScreenshot("page-deadlock");
         page.clickAndConfirm("problems");
         awaitPage().until(() -> transfers.stream().allMatch(Future::isDone));
@@ -193,7 +194,7 @@ class IncidentTests {
     }
 
     @Test
-    void storedDeadLettersAreHandledAndListenerIsRetired() {
+    void storedDeadLettersAndListenersCanBeManaged() {
         try (ConfigurableApplicationContext web = startWithRefunds("web", Shop.class)) {
             CrossInstanceSynchronizer messages = web.getBean(CrossInstanceSynchronizer.class);
             page.open(web);
@@ -321,7 +322,7 @@ class IncidentTests {
         assertThat(page.findAll("img")).isEmpty();
         page.open(INSTANCES.get("web-3"));
         page.awaitText("problems", "order \\(hidden\\) has been held");
-        assertThat((String) page.script("return fetch(location).then((response) => response.text())"))
+        assertThat((String) page.executeScript("return fetch(location).then((response) => response.text())"))
                 .contains("askedAt")
                 .doesNotContain("secret");
     }

@@ -135,13 +135,13 @@ class InstanceCardsTests {
 
     @Test
     void showsHolderAndWaitersOfAllInstances(BoxOfficePage page) {
-        long seat = new BoxOfficeApi(http).eveningSeatId(81);
-        try (var held = new HeldSeat(lockManager("box-b"), seat, 1)) {
+        long seatId = new BoxOfficeApi(http).eveningSeatId(81);
+        try (var held = new HeldSeat(lockManager("box-b"), seatId, 1)) {
             held.addWaiters(lockManager("box-c"), 2);
             page.eventually()
                     .untilAsserted(() -> assertThat(page.lockText(held.title()))
                             .contains("3 waiting", "by box-b,", "1 at box-b, 2 at box-c"));
-            assertThat(page.count("#evening #seat-" + seat + ".locked")).isEqualTo(1);
+            assertThat(page.count("#evening #seat-" + seatId + ".locked")).isEqualTo(1);
         }
     }
 
@@ -151,7 +151,7 @@ class InstanceCardsTests {
 
     /** Applies the script to each later response of api/instances before the page sees it. */
     private static void modifyResponses(BoxOfficePage page, String script) {
-        page.script("""
+        page.executeScript("""
                 const originalFetch = window.fetch;
                 const change = new Function('all', arguments[0]);
                 window.fetch = async (path, options) => {
@@ -167,7 +167,7 @@ class InstanceCardsTests {
     }
 
     private static List<String> instanceStates(BoxOfficePage page) {
-        return page.script("""
+        return page.executeScript("""
                 const cards = [...document.querySelectorAll('.instance-head')];
                 return cards.map((card) => [...card.children].map((part) => part.innerText).join(' '));
                 """);

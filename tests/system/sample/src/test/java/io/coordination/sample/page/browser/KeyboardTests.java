@@ -44,8 +44,8 @@ class KeyboardTests {
     }
 
     @Test
-    void skipLinkJumpsToTheRush(BoxOfficePage page) {
-        page.viewport(1280, 400);
+    void skipLinkJumpsToRushPanel(BoxOfficePage page) {
+        page.setViewport(1280, 400);
         page.press(Keys.TAB);
         assertThat(page.focusedSelector()).isEqualTo("a[href='#rushes']");
 
@@ -53,7 +53,8 @@ class KeyboardTests {
 
         page.eventually().untilAsserted(() -> {
             assertThat(page.count("#rushes:target")).isEqualTo(1);
-            assertThat(page.<Number>script("return document.getElementById('rushes').getBoundingClientRect().top")
+            assertThat(page.<Number>executeScript(
+                                    "return document.getElementById('rushes').getBoundingClientRect().top")
                             .doubleValue())
                     .isBetween(-1.0, 1.0);
         });
@@ -62,8 +63,8 @@ class KeyboardTests {
     }
 
     @Test
-    void keyboardStartsARushAndKeepsFocus(BoxOfficePage page) {
-        page.script("document.getElementById('details').focus()");
+    void rushCanBeStartedByKeyboardWithoutLosingFocus(BoxOfficePage page) {
+        page.executeScript("document.getElementById('details').focus()");
         page.press(Keys.TAB, "8", Keys.TAB, "6", Keys.TAB);
         page.runWhenEnabled("#without-lock .action", () -> page.press(Keys.ENTER));
         awaitRush(page, "WITHOUT_LOCK", "#without-lock");
@@ -75,17 +76,17 @@ class KeyboardTests {
 
     @Test
     void seatCanBeReservedByKeyboard(BoxOfficePage page) {
-        String first = seatSelector(0);
-        page.script("document.getElementById('buyer').focus()");
+        String firstSeatSelector = seatSelector(0);
+        page.executeScript("document.getElementById('buyer').focus()");
         page.press(Keys.TAB);
-        assertThat(page.focusedSelector()).isEqualTo(first);
+        assertThat(page.focusedSelector()).isEqualTo(firstSeatSelector);
 
-        assertThat(focusAfter(page, Keys.ARROW_UP)).isEqualTo(first);
-        assertThat(focusAfter(page, Keys.ARROW_LEFT)).isEqualTo(first);
+        assertThat(focusAfter(page, Keys.ARROW_UP)).isEqualTo(firstSeatSelector);
+        assertThat(focusAfter(page, Keys.ARROW_LEFT)).isEqualTo(firstSeatSelector);
         assertThat(focusAfter(page, Keys.ARROW_RIGHT)).isEqualTo(seatSelector(1));
         assertThat(focusAfter(page, Keys.ARROW_DOWN)).isEqualTo(seatSelector(13));
         assertThat(focusAfter(page, Keys.ARROW_LEFT)).isEqualTo(seatSelector(12));
-        assertThat(focusAfter(page, Keys.ARROW_UP)).isEqualTo(first);
+        assertThat(focusAfter(page, Keys.ARROW_UP)).isEqualTo(firstSeatSelector);
         assertThat(focusAfter(page, Keys.ARROW_DOWN)).isEqualTo(seatSelector(12));
 
         page.press(Keys.ENTER);

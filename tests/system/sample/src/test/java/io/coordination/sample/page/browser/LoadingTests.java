@@ -41,7 +41,7 @@ class LoadingTests {
         page.click("#dashboard");
 
         page.eventually().untilAsserted(() -> {
-            assertThat(page.<String>script("return location.pathname")).isEqualTo("/actuator/coordinationpage");
+            assertThat(page.<String>executeScript("return location.pathname")).isEqualTo("/actuator/coordinationpage");
             assertThat(page.text("body")).contains("box-a", "box-b", "box-c");
         });
     }
@@ -49,11 +49,11 @@ class LoadingTests {
     /** Proves that the check for browser errors after each test can fail. */
     @Test
     void browserErrorsAreDetected(BoxOfficePage page) {
-        page.script("console.error('console error')");
-        page.script("setTimeout(() => { throw new Error('uncaught exception') })");
-        page.script("Promise.reject(new Error('unhandled rejection'))");
-        page.script("return fetch('nowhere.json').then(() => null)");
-        page.script("return fetch('http://127.0.0.1:1/').catch(() => null)");
+        page.executeScript("console.error('console error')");
+        page.executeScript("setTimeout(() => { throw new Error('uncaught exception') })");
+        page.executeScript("Promise.reject(new Error('unhandled rejection'))");
+        page.executeScript("return fetch('nowhere.json').then(() => null)");
+        page.executeScript("return fetch('http://127.0.0.1:1/').catch(() => null)");
 
         assertThat(page.browserLog().drainErrors())
                 .anyMatch(error -> error.contains("console error"))

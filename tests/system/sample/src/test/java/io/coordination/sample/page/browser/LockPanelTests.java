@@ -41,10 +41,10 @@ class LockPanelTests {
 
     @Test
     void releasedLockMovesToHistory(BoxOfficePage page) {
-        long seat = new BoxOfficeApi(http).eveningSeatId(80);
-        String title = "seat " + seat;
-        String lockedSeatSelector = "#evening #seat-" + seat + ".locked";
-        try (var held = new HeldSeat(locks, seat, 1)) {
+        long seatId = new BoxOfficeApi(http).eveningSeatId(80);
+        String title = "seat " + seatId;
+        String lockedSeatSelector = "#evening #seat-" + seatId + ".locked";
+        try (var held = new HeldSeat(locks, seatId, 1)) {
             page.eventually().untilAsserted(() -> {
                 assertThat(page.lockText(held.title())).contains("1 waiting");
                 assertThat(page.count(lockedSeatSelector)).isEqualTo(1);

@@ -37,7 +37,7 @@ class NewsPanelTests {
     void existingLinesAreNotRedrawn(BoxOfficePage page) {
         buy("box-b", 62, "NONE");
         page.eventually().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F3 sold on box-b, latest"));
-        page.script("document.querySelector('#news li:last-child').dataset.seen = 'yes'");
+        page.executeScript("document.querySelector('#news li:last-child').dataset.seen = 'yes'");
 
         buy("box-c", 63, "NONE");
 
@@ -49,11 +49,11 @@ class NewsPanelTests {
     @Test
     void remoteSaleUpdatesSeatWithoutPolling(BoxOfficePage page) {
         SpanningBroker broker = cluster.instance("box-b").getBean(SpanningBroker.class);
-        long before = broker.counts().sent();
-        page.script("window.fetch = () => new Promise(() => {})");
+        long sentBefore = broker.counts().sent();
+        page.executeScript("window.fetch = () => new Promise(() => {})");
         page.eventually().until(() -> {
             cluster.instance("box-b").getBean(SimpMessagingTemplate.class).convertAndSend("/topic/seats", "{}");
-            return broker.counts().sent() > before;
+            return broker.counts().sent() > sentBefore;
         });
 
         buy("box-b", 64, "NONE");
@@ -64,12 +64,12 @@ class NewsPanelTests {
     }
 
     private void buy(String nodeId, int seatIndex, String fault) {
-        long seat = new BoxOfficeApi(http).eveningSeatId(seatIndex);
-        new BoxOfficeApi(cluster.http(nodeId)).post("/api/seats/" + seat + "/purchase?buyer=ada&fault=" + fault);
+        long seatId = new BoxOfficeApi(http).eveningSeatId(seatIndex);
+        new BoxOfficeApi(cluster.http(nodeId)).post("/api/seats/" + seatId + "/purchase?buyer=ada&fault=" + fault);
     }
 
     private static List<String> lines(BoxOfficePage page) {
-        return page.script("""
+        return page.executeScript("""
                 const lines = [...document.querySelectorAll('#news li')];
                 const words = (line) => [...line.children].map((part) => part.innerText).join(' ');
                 return lines.map((line) => words(line) + (line.matches('.latest') ? ', latest' : ''));

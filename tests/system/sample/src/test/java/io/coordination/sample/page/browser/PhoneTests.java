@@ -26,12 +26,12 @@ class PhoneTests {
     @ParameterizedTest
     @ValueSource(ints = {320, 390})
     void nothingIsCutOff(int width, BoxOfficePage page) {
-        page.viewport(width, 740);
-        try (var busy = new BusyPage(new BoxOfficeApi(http), locks, operations)) {
-            busy.awaitFilled(page);
+        page.setViewport(width, 740);
+        try (var busyPage = new BusyPage(new BoxOfficeApi(http), locks, operations)) {
+            busyPage.awaitFilled(page);
             page.click("#details");
 
-            List<Long> widths = page.script(
+            List<Long> widths = page.executeScript(
                     "const { clientWidth, scrollWidth } = document.documentElement; return [clientWidth, scrollWidth]");
             assertThat(widths).containsExactly((long) width, (long) width);
             assertThat(page.<List<String>>runWithScriptFile("reach.js", "return overflowing()"))
@@ -41,12 +41,12 @@ class PhoneTests {
 
     @Test
     void everyControlCanBeTapped(BoxOfficePage page) {
-        page.viewport(360, 740);
+        page.setViewport(360, 740);
 
         assertThat(page.<List<String>>runWithScriptFile("reach.js", "return untappable()"))
                 .isEmpty();
-        page.enter("#buyers", "8");
-        page.enter("#seats", "6");
+        page.enterText("#buyers", "8");
+        page.enterText("#seats", "6");
         page.click("#with-lock .action");
         page.eventually()
                 .untilAsserted(

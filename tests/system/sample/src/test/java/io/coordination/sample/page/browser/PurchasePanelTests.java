@@ -120,14 +120,14 @@ class PurchasePanelTests {
 
     /** Returns the lines of the timeline, without their timestamps. */
     static List<String> timeline(BoxOfficePage page) {
-        return page.script("""
+        return page.executeScript("""
                 const lines = [...document.querySelectorAll('#timeline li')];
                 return lines.map((line) => [...line.children].slice(1).map((part) => part.innerText).join(' '));
                 """);
     }
 
     private static List<String> tableRows(BoxOfficePage page, String tableBodySelector) {
-        return page.script("""
+        return page.executeScript("""
                 const rows = [...document.querySelectorAll(`${arguments[0]} tr`)];
                 return rows.map((row) => [...row.children].map((cell) => cell.innerText).join(' '));
                 """, tableBodySelector);

@@ -52,13 +52,13 @@ class RushPanelTests {
 
     @Test
     void seatsAreVisibleOnALaptopWithoutScrolling(BoxOfficePage page) {
-        page.viewport(1366, 800);
+        page.setViewport(1366, 800);
         api.post("/api/rush?locked=false&buyers=2&seats=72");
         api.post("/api/rush?locked=true&buyers=2&seats=72");
 
         page.eventually().until(() -> page.count(".ticket .seat:not([data-status=FREE])") == 2 * 72);
 
-        Number lowestSeat = page.script("""
+        Number lowestSeat = page.executeScript("""
                 const seats = [...document.querySelectorAll('.ticket .seat')];
                 return scrollY + Math.max(...seats.map((seat) => seat.getBoundingClientRect().bottom));
                 """);
@@ -68,11 +68,11 @@ class RushPanelTests {
     @Test
     void formRejectsTooManyBuyers(BoxOfficePage page) {
         JsonNode before = api.get("/api/rushes");
-        page.enter("#buyers", "501");
+        page.enterText("#buyers", "501");
 
         page.click("#with-lock .action");
 
-        assertThat(page.<Boolean>script("return document.activeElement.matches('#buyers:invalid')"))
+        assertThat(page.<Boolean>executeScript("return document.activeElement.matches('#buyers:invalid')"))
                 .isTrue();
         assertThat(api.get("/api/rushes")).isEqualTo(before);
     }
@@ -100,8 +100,8 @@ class RushPanelTests {
     }
 
     private JsonNode runRush(BoxOfficePage page, String panelSelector) {
-        page.enter("#buyers", "40");
-        page.enter("#seats", "24");
+        page.enterText("#buyers", "40");
+        page.enterText("#seats", "24");
         page.click(panelSelector + " .action");
         page.eventually()
                 .untilAsserted(() -> assertThat(page.text("#rush-news"))
@@ -140,7 +140,7 @@ class RushPanelTests {
     }
 
     private static List<String> shownSeats(BoxOfficePage page, String panelSelector) {
-        return page.script("""
+        return page.executeScript("""
                 const seats = [...document.querySelectorAll(`${arguments[0]} .house .seat`)];
                 return seats.map((seat) => `${seat.dataset.status} ${seat.textContent}`.trim());
                 """, panelSelector);

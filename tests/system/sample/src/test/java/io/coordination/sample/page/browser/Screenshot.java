@@ -23,7 +23,7 @@ class Screenshot {
 
     @Test
     void captureBusyPage(BoxOfficePage page) throws IOException {
-        page.viewport(Integer.getInteger("screenshot.width", 1280), 900);
+        page.setViewport(Integer.getInteger("screenshot.width", 1280), 900);
         page.setColorScheme(System.getProperty("screenshot.colors", "light"));
         var api = new BoxOfficeApi(http);
         api.post("/api/rush?locked=false");
@@ -43,7 +43,7 @@ class Screenshot {
         page.expectFailedRequests("/purchase?");
         api.post("/api/seats/" + api.eveningSeatId(22) + "/purchase?buyer=bob&fault=OUT_OF_PAPER");
         // Use the keyboard, because a hover effect would show in the screenshot
-        page.script("document.getElementById('hold').focus()");
+        page.executeScript("document.getElementById('hold').focus()");
         page.press(Keys.SPACE);
         page.eventually().untilAsserted(() -> {
             assertThat(page.count(".facts")).isEqualTo(2);
@@ -52,7 +52,7 @@ class Screenshot {
             assertThat(page.text("#held")).contains("3 waiting");
         });
 
-        page.script("document.activeElement.blur()");
+        page.executeScript("document.activeElement.blur()");
         Files.write(outputFile(), page.screenshot());
     }
 

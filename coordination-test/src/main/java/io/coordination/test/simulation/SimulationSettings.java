@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param fresh whether voters may vote immediately after all of them have restarted
  * @param injectedFault a fault that the guarantees exclude but that is injected anyway; null in most runs
  */
-record SimulationSetting(
+record SimulationSettings(
         int voters,
         int workers,
         int faultsPerGrant,
@@ -29,14 +29,14 @@ record SimulationSetting(
         boolean fresh,
         @Nullable Exemption injectedFault) {
 
-    static SimulationSetting random(SplittableRandom random) {
+    static SimulationSettings random(SplittableRandom random) {
         Exemption injectedFault = random.nextInt(5) == 0
                 ? List.of(Exemption.values()).get(random.nextInt(Exemption.values().length))
                 : null;
         boolean fresh =
                 injectedFault == Exemption.FRESH_WITH_SURVIVOR || injectedFault == null && random.nextInt(8) == 0;
         boolean rollouts = !fresh && random.nextInt(3) == 0;
-        return new SimulationSetting(
+        return new SimulationSettings(
                 !rollouts && random.nextInt(3) == 0 ? 5 : 3,
                 fresh ? 0 : 1 + random.nextInt(3),
                 random.nextInt(4),

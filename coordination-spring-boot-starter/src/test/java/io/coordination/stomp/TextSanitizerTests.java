@@ -6,12 +6,12 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TextsTests {
+class TextSanitizerTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "\u00fc", "\u20ac", "\ud83d\ude00", "a\ud83d\ude00", "a\nb\0"})
     void closeReasonIsTruncatedAtACharacterBoundary(String part) {
-        String reason = TextSanitizer.closeReason(part.repeat(200));
+        String reason = TextSanitizer.toCloseReason(part.repeat(200));
         byte[] bytes = reason.getBytes(StandardCharsets.UTF_8);
         assertThat(bytes).hasSizeLessThanOrEqualTo(123);
         assertThat(reason).doesNotContain("\ufffd").isEqualTo(new String(bytes, StandardCharsets.UTF_8));

@@ -17,7 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A WebSocket client that sends arbitrary test input and parses STOMP frames with its own parser. */
-final class RawClient implements WebSocket.Listener, AutoCloseable {
+final class RawWebSocketClient implements WebSocket.Listener, AutoCloseable {
 
     private static final HttpClient HTTP_CLIENT = HttpClient.newHttpClient();
     private static final int TIMEOUT_SECONDS = 20;
@@ -51,7 +51,7 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
     private final StringBuilder text = new StringBuilder();
     private final WebSocket socket;
 
-    RawClient(URI endpoint) {
+    RawWebSocketClient(URI endpoint) {
         socket = HTTP_CLIENT
                 .newWebSocketBuilder()
                 .subprotocols("v12.stomp")
@@ -60,8 +60,8 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
     }
 
     /** Returns a client that is connected to the hub (the WebSocket server) and has completed the link handshake. */
-    static RawClient connectAndHandshake(URI endpoint) {
-        RawClient client = new RawClient(endpoint);
+    static RawWebSocketClient connectAndHandshake(URI endpoint) {
+        RawWebSocketClient client = new RawWebSocketClient(endpoint);
         client.send("CONNECT\naccept-version:1.2\nhost:x\n\n\0");
         assertThat(client.next().command()).isEqualTo("CONNECTED");
         client.send("SEND\ndestination:/coordination/proof\nreceipt:p\n\n\0");
@@ -69,16 +69,16 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
         return client;
     }
 
-    RawClient send(String frames) {
+    RawWebSocketClient send(String frames) {
         return send(frames.getBytes(StandardCharsets.UTF_8));
     }
 
-    RawClient send(byte[] bytes) {
+    RawWebSocketClient send(byte[] bytes) {
         socket.sendBinary(ByteBuffer.wrap(bytes), true).join();
         return this;
     }
 
-    RawClient sendText(String frames) {
+    RawWebSocketClient sendText(String frames) {
         socket.sendText(frames, true).join();
         return this;
     }

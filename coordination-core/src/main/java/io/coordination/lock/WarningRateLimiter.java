@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * Allows at most ten warnings per ten seconds, because logging a stack trace for each of many leases would delay their
  * renewals. Thread-safe.
  */
-final class WarningLimit {
+final class WarningRateLimiter {
 
     private static final int MAX_WARNINGS = 10;
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -16,7 +16,7 @@ final class WarningLimit {
     private long periodStart;
     private int warningCount;
 
-    WarningLimit(TimeSource time) {
+    WarningRateLimiter(TimeSource time) {
         this.time = time;
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param connections the path of the directory
  */
-record Directory(Path connections) implements Store {
+record DirectoryStore(Path connections) implements Store {
 
     @Override
     public void save(Path sample, Build writer) throws IOException {

@@ -9,7 +9,7 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 
 /** A loopback client that sends arbitrary bytes. Each character of its strings represents one byte. */
-final class BareClient implements AutoCloseable {
+final class RawSocketClient implements AutoCloseable {
 
     static final String UPGRADE =
             "GET /coordination HTTP/1.1\r\nHost: here\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
@@ -18,7 +18,7 @@ final class BareClient implements AutoCloseable {
 
     private final Socket socket;
 
-    BareClient(int port, String input) throws IOException {
+    RawSocketClient(int port, String input) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(20_000);
         try {
@@ -30,7 +30,7 @@ final class BareClient implements AutoCloseable {
 
     /** Sends the input, shuts down the output, and returns the hub's complete response. */
     static String exchange(int port, String input) throws IOException {
-        try (BareClient client = new BareClient(port, input)) {
+        try (RawSocketClient client = new RawSocketClient(port, input)) {
             try {
                 client.socket.shutdownOutput();
             } catch (SocketException reset) {

@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class TicksTests {
+class TickSequenceTests {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private final Random random = new Random(1);
 
     @Test
-    void periodsBeginWithTheFirstTick() {
+    void periodicSequenceStartsAtFirstTick() {
         TickSequence ticks = TickSequence.every(Duration.ofMillis(700), START);
 
         assertThat(ticks.first()).isEqualTo(START);
@@ -29,7 +29,7 @@ class TicksTests {
     }
 
     @Test
-    void latestPeriodsMatchExhaustiveSearch() {
+    void latestPeriodicTicksMatchExhaustiveSearch() {
         for (int i = 0; i < 500; i++) {
             long period = random.nextLong(1, 1L << random.nextInt(1, 35));
             Instant until = at(random.nextInt(-1, 30) * period + random.nextInt(-1, 2));
@@ -70,7 +70,7 @@ class TicksTests {
     }
 
     @Test
-    void latestTicksAreFoundWithoutScanningAYear() {
+    void latestTicksAreFoundWithoutScanningAllMissedTicks() {
         AtomicInteger searches = new AtomicInteger();
         Schedule.Cron eachSecond = new Schedule.Cron("* * * * * *", time -> {
             searches.incrementAndGet();

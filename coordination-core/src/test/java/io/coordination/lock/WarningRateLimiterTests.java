@@ -8,15 +8,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class WarningLimitTests {
+class WarningRateLimiterTests {
 
     @Test
     void allowsTenWarningsInEachPeriod() {
         AtomicLong nanos = new AtomicLong();
-        WarningLimit limit = new WarningLimit(() -> new Moment(nanos.get(), 0));
+        WarningRateLimiter limiter = new WarningRateLimiter(() -> new Moment(nanos.get(), 0));
 
         for (int period = 0; period < 2; period++) {
-            assertThat(IntStream.range(0, 1_000).filter(lease -> limit.tryAcquire()))
+            assertThat(IntStream.range(0, 1_000).filter(attempt -> limiter.tryAcquire()))
                     .hasSize(10);
             nanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
         }

@@ -10,7 +10,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
  * Restarts a connection factory that Spring has stopped during application shutdown. A copy of the factory is not an
  * alternative, because subclasses and static replica lists cannot be copied. Thread-safe.
  */
-final class FactoryRestart implements AutoCloseable {
+final class ConnectionFactoryRestarter implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -19,7 +19,7 @@ final class FactoryRestart implements AutoCloseable {
     private volatile boolean isRestartAllowed;
     private volatile boolean hasRestarted;
 
-    FactoryRestart(RedisConnectionFactory factory) {
+    ConnectionFactoryRestarter(RedisConnectionFactory factory) {
         this.factory = factory;
     }
 

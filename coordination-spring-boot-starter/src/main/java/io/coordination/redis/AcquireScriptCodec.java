@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Builds the arguments and parses the replies of {@code acquire.lua} and {@code permit.lua}. */
-final class Claims {
+final class AcquireScriptCodec {
 
-    private Claims() {}
+    private AcquireScriptCodec() {}
 
     static List<String> acquireArguments(LeaseRequest request) {
         return List.of(request.ticket().toString(), request.holder().thread(), toMicros(request.lease()));
@@ -35,11 +35,11 @@ final class Claims {
         return arguments;
     }
 
-    static AcquireAnswer answer(LeaseRequest request, Object answer) {
-        if (answer instanceof Long tokenBase) {
+    static AcquireAnswer parseReply(LeaseRequest request, Object reply) {
+        if (reply instanceof Long tokenBase) {
             return toGranted(request, tokenBase);
         }
-        List<?> values = (List<?>) answer;
+        List<?> values = (List<?>) reply;
         Permit first = request.permit();
         if (first == null) {
             return parseBusy(values);

@@ -15,7 +15,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
  * A {@link Store} for the keys in a Redis server, each of which holds a hash. The sample file contains each key in
  * brackets, followed by one line per field. Continuation lines of a value start with a tab.
  */
-record Keys(RedisConnectionFactory connections) implements Store {
+record RedisHashStore(RedisConnectionFactory connections) implements Store {
 
     @Override
     public void save(Path sample, Build writer) throws Exception {

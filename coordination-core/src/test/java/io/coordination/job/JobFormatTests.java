@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class JobTextTests {
+class JobFormatTests {
 
     private static final String STORED_STATE = """
             job 1000 2000 3 true 4000 5000
@@ -32,8 +32,8 @@ class JobTextTests {
     @Test
     void stateRoundTripsThroughText() {
         for (int i = 0; i < 500; i++) {
-            JobState state = state();
-            assertThat(read(JobFormat.format(state))).isEqualTo(state);
+            JobState state = randomState();
+            assertThat(parseState(JobFormat.format(state))).isEqualTo(state);
         }
     }
 
@@ -42,7 +42,7 @@ class JobTextTests {
         JobTick tick = new JobTick(at(7000), Cause.CATCH_UP, 2);
         Claim running = new Claim("owner", 9, "c1f", tick, "node-a", at(8000), Duration.ofMinutes(10));
 
-        assertThat(read(STORED_STATE))
+        assertThat(parseState(STORED_STATE))
                 .isEqualTo(new JobState(
                         Map.of("c1f", at(6000)), at(1000), running, null, at(2000), 3, true, at(4000), at(5000)));
         assertThat(JobFormat.parseHistory(STORED_RUN))
@@ -57,8 +57,8 @@ class JobTextTests {
 
     @Test
     void unknownLinesAndFieldsAreIgnored() {
-        assertThat(read("paused true\n" + STORED_STATE.replace("\n", " more\n")))
-                .isEqualTo(read(STORED_STATE));
+        assertThat(parseState("paused true\n" + STORED_STATE.replace("\n", " more\n")))
+                .isEqualTo(parseState(STORED_STATE));
         assertThat(JobFormat.parseHistory(
                         STORED_RUN.replace("FAILED", "POSTPONED") + STORED_RUN.replace("\n", " more\n")))
                 .isEqualTo(JobFormat.parseHistory(STORED_RUN));
@@ -75,7 +75,7 @@ class JobTextTests {
                 STORED_STATE + "crashed 1 SOON 1\n"
             })
     void corruptStateIsTreatedAsEmpty(String text) {
-        assertThat(read(text)).isEqualTo(JobState.EMPTY);
+        assertThat(parseState(text)).isEqualTo(JobState.EMPTY);
     }
 
     @Test
@@ -86,7 +86,7 @@ class JobTextTests {
             int at = random.nextInt(text.length());
             text.replace(at, at + random.nextInt(8), corruptions.get(i % corruptions.size()));
 
-            assertThatCode(() -> List.of(read(text.toString()), JobFormat.parseHistory(text.toString())))
+            assertThatCode(() -> List.of(parseState(text.toString()), JobFormat.parseHistory(text.toString())))
                     .as("%s", text)
                     .doesNotThrowAnyException();
         }
@@ -94,14 +94,14 @@ class JobTextTests {
 
     @Test
     void historyKeepsTheFirstTwentyRuns() {
-        List<JobRun> runs = Stream.generate(this::run).limit(25).toList();
+        List<JobRun> runs = Stream.generate(this::randomRun).limit(25).toList();
 
         assertThat(JobFormat.parseHistory(text(runs))).isEqualTo(runs.subList(0, 20));
     }
 
     @Test
     void truncatedHistoryKeepsCompleteLines() {
-        List<JobRun> runs = Stream.generate(this::run).limit(3).toList();
+        List<JobRun> runs = Stream.generate(this::randomRun).limit(3).toList();
         String text = text(runs);
 
         for (int length = 0; length <= text.length(); length++) {
@@ -125,25 +125,26 @@ class JobTextTests {
 
     @Test
     void namesAreSanitizedAndTruncatedAtTheStart() {
-        JobRun run = new JobRun(tick(), "n".repeat(99) + "a b\nü-7", at(0), Duration.ZERO, Outcome.FAILED, "Größe");
+        JobRun run =
+                new JobRun(randomTick(), "n".repeat(99) + "a b\nü-7", at(0), Duration.ZERO, Outcome.FAILED, "Größe");
 
         assertThat(JobFormat.parseHistory(JobFormat.format(run)))
                 .singleElement()
-                .satisfies(read -> {
-                    assertThat(read.instance()).endsWith("na?b??-7");
-                    assertThat(read.failure()).isEqualTo("Gr??e");
+                .satisfies(parsed -> {
+                    assertThat(parsed.instance()).endsWith("na?b??-7");
+                    assertThat(parsed.failure()).isEqualTo("Gr??e");
                 });
     }
 
-    private static JobState read(String text) {
-        return JobFormat.state("invoices", new Row(1, text));
+    private static JobState parseState(String text) {
+        return JobFormat.parseState("invoices", new Row(1, text));
     }
 
     private static String text(List<JobRun> runs) {
         return runs.stream().map(JobFormat::format).collect(Collectors.joining());
     }
 
-    private JobState state() {
+    private JobState randomState() {
         Map<String, Instant> cursors = new HashMap<>();
         random.ints(random.nextInt(4)).forEach(id -> cursors.put("c" + Integer.toHexString(id) + "+", randomTime()));
         return new JobState(
@@ -161,20 +162,26 @@ class JobTextTests {
     private Claim randomClaim() {
         String schedule = random.nextBoolean() ? Claim.NO_SCHEDULE : "r1f";
         return new Claim(
-                "o" + random.nextLong(), random.nextLong(), schedule, tick(), "node-a", randomTime(), randomDuration());
+                "o" + random.nextLong(),
+                random.nextLong(),
+                schedule,
+                randomTick(),
+                "node-a",
+                randomTime(),
+                randomDuration());
     }
 
-    private JobRun run() {
+    private JobRun randomRun() {
         Outcome outcome = randomElement(Outcome.values());
         return new JobRun(
-                tick(), "node-b", randomTime(), randomDuration(), outcome, random.nextBoolean() ? "a.B$C" : null);
+                randomTick(), "node-b", randomTime(), randomDuration(), outcome, random.nextBoolean() ? "a.B$C" : null);
     }
 
     private <T> T randomElement(T[] values) {
         return values[random.nextInt(values.length)];
     }
 
-    private JobTick tick() {
+    private JobTick randomTick() {
         return new JobTick(randomTime(), randomElement(Cause.values()), random.nextInt(1, 102));
     }
 
