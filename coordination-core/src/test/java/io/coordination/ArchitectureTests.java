@@ -357,7 +357,7 @@ class ArchitectureTests {
                 actual.add(type.getName());
             }
         }
-        SortedSet<String> expected = new TreeSet<>(PUBLIC_TYPES.lineCount().toList());
+        SortedSet<String> expected = new TreeSet<>(PUBLIC_TYPES.lines().toList());
         assertSoftly(softly -> {
             softly.assertThat(difference(actual, expected))
                     .as("public types that are not listed")
@@ -462,8 +462,8 @@ class ArchitectureTests {
     }
 
     private static long lineCount(Path file) {
-        try (Stream<String> lineCount = Files.lineCount(file)) {
-            return lineCount.count();
+        try (Stream<String> lines = Files.lines(file)) {
+            return lines.count();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
