@@ -32,7 +32,7 @@ final class Cluster {
     final ShopInstance survivor;
     final ShopInstance owner;
 
-    /** Accesses the database directly, bypassing the {@link Wire} proxies through which the instances connect. */
+    /** Accesses the database directly, bypassing the proxies through which the instances connect. */
     final JdbcTemplate jdbc;
 
     private final HikariDataSource pool = new HikariDataSource();

@@ -28,7 +28,7 @@ final class JobsQuery {
     /**
      * A job with its cached history.
      *
-     * @param callNumber the sequence number of the call that read the history
+     * @param readIn the sequence number of the call that read the history
      */
     record Job(JobStatus status, List<RunRow> history, long readIn) {}
 

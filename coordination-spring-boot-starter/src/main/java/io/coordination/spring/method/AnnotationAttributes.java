@@ -28,7 +28,7 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
         return problems.size() > initialProblemCount ? "" : resolved;
     }
 
-    /** Like {@link #readText}, but returns the value even if it is invalid. */
+    /** Like {@link #text}, but returns the value even if it is invalid. */
     String resolve(String attribute, String text) {
         if (text.contains("#{")) {
             rejectExpression(attribute, text);
