@@ -72,7 +72,7 @@ final class LoggingMessageObserver implements MessageObserver {
     @Override
     public void skipped(MessagesSkipped skipped) {
         String reason = skipped.handledByOthers()
-                ? "this instance was unreachable for too long, and the other instances no longer retain" + " them."
+                ? "this instance was unreachable for too long, and the other instances no longer retain them."
                 : "their sender is gone, and no other instance has them.";
         log.warn(
                 "Subscribers on this instance will not receive messages {} to {} of {}: {}",

@@ -84,7 +84,7 @@ record StateTransfers(ProcessId self, PayloadSerializer serializer) {
             }
         } catch (Throwable failure) {
             log.error(
-                    "The subscriber {} failed to restore the state of another instance, and continues" + " without it.",
+                    "The subscriber {} failed to restore the state of another instance, and continues without it.",
                     subscriber.name(),
                     failure);
         }

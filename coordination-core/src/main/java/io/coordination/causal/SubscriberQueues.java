@@ -185,7 +185,7 @@ final class SubscriberQueues {
             workers.execute(() -> runWorker(queue));
         } catch (RuntimeException | Error rejected) {
             log.error(
-                    "No thread is available to deliver messages to the subscriber {}; retrying in a" + " second.",
+                    "No thread is available to deliver messages to the subscriber {}; retrying in a second.",
                     queue.subscriber.name(),
                     rejected);
             stepper.act(queue::deferWorker);

@@ -56,7 +56,7 @@ final class TextClockCodec {
 
     private static IllegalArgumentException invalidEntryException(String text, String entry) {
         return new IllegalArgumentException(
-                "A vector clock must have the form a:3,b:1, sorted and with each member listed once," + " but \""
+                "A vector clock must have the form a:3,b:1, sorted and with each member listed once, but \""
                         + LogText.of(entry) + "\" in \"" + LogText.of(text) + "\" is not a valid entry.");
     }
 }

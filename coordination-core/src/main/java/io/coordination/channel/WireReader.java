@@ -155,7 +155,7 @@ public class WireReader {
     public final MalformedMessageException malformed(String problem) {
         return new MalformedMessageException(source() + " is malformed at byte " + (position - start) + ": "
                 + LogText.of(problem)
-                + ". It is dropped. If this happens again, check that both instances run compatible" + " versions.");
+                + ". It is dropped. If this happens again, check that both instances run compatible versions.");
     }
 
     /** {@return whether unread bytes remain} */

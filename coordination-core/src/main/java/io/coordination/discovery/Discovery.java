@@ -253,7 +253,7 @@ public final class Discovery {
         }
         problem = exclusionReason == null
                 ? null
-                : "This instance shares locks, but has no links, and its messages reach no other" + " instance: "
+                : "This instance shares locks, but has no links, and its messages reach no other instance: "
                         + exclusionReason;
         if (exclusionReason != null && wasParticipating) {
             log.error("{}", problem);

@@ -169,7 +169,7 @@ final class JobStateMachine {
         }
         if (view.isUnchangedForFullLease()) {
             log.warn(
-                    "The instance {} stopped responding while running the job {}." + " The run counts as crashed.",
+                    "The instance {} stopped responding while running the job {}. The run counts as crashed.",
                     running.instance(),
                     name);
             JobRun crash = running.toJobRun(now.time(), Outcome.CRASHED, null);

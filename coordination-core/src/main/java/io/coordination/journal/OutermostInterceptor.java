@@ -192,7 +192,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
                 return result;
             }
             log.warn(
-                    "The operation {} has succeeded, because its transaction was committed before this" + " failure",
+                    "The operation {} has succeeded, because its transaction was committed before this failure",
                     call.id(),
                     result.failure());
             return new Result(committedValue, null);

@@ -159,7 +159,7 @@ record OperationSubmitter(
                         + ". Submit it again later, increase the queue capacity, or set when-full to wait.";
             case DUPLICATE ->
                 rejection.turn().options.whenDuplicate() == WhenDuplicate.JOIN
-                        ? "an operation with the same id is running with different arguments." + " Use a different id."
+                        ? "an operation with the same id is running with different arguments. Use a different id."
                         : "an operation with the same id has not finished yet."
                                 + " Use a different id, or set whenDuplicate to join or replace the existing"
                                 + " operation.";

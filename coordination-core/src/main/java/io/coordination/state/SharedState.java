@@ -258,7 +258,7 @@ final class SharedState<S, E> {
         WriteOutcome outcome = write(withPending(pending));
         if (outcome.status() == TransitionStatus.UNKNOWN) {
             log.warn(
-                    "Failed to clear the pending change of {}: other instances must wait until it" + " expires.",
+                    "Failed to clear the pending change of {}: other instances must wait until it expires.",
                     name(),
                     outcome.cause());
         }
@@ -290,7 +290,7 @@ final class SharedState<S, E> {
                 pending.to(),
                 from,
                 recovery == null
-                        ? "The definition of this instance has no recovery for this transition: undo it" + " by hand."
+                        ? "The definition of this instance has no recovery for this transition: undo it by hand."
                         : "Its actions are being undone.");
         if (transition != null && recovery != null) {
             recovery.work()

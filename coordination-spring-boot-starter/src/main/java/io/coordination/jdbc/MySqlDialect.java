@@ -67,7 +67,7 @@ record MySqlDialect() implements Dialect {
     public @Nullable String durabilityWarning(JdbcOperations jdbc) {
         String flushSetting = jdbc.queryForObject("select @@innodb_flush_log_at_trx_commit", String.class);
         return "0".equals(flushSetting) || "2".equals(flushSetting)
-                ? "The database may lose a granted lock in a crash because" + " innodb_flush_log_at_trx_commit is "
+                ? "The database may lose a granted lock in a crash because innodb_flush_log_at_trx_commit is "
                         + flushSetting + ". Two instances could then hold the same lock. Set it to 1."
                 : null;
     }

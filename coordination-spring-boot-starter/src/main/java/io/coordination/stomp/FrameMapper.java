@@ -112,7 +112,7 @@ final class FrameMapper {
             String name = HEADER_PREFIX + URLEncoder.encode(field.getKey(), StandardCharsets.UTF_8);
             if (name.equals(PROOF_HEADER)) {
                 throw new IllegalArgumentException(
-                        "A greeting must not have a field named \"proof\": the proof is sent" + " separately.");
+                        "A greeting must not have a field named \"proof\": the proof is sent separately.");
             }
             result = result.with(name, URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8));
         }

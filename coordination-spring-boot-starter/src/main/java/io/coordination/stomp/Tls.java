@@ -31,7 +31,7 @@ record Tls(SSLContext context, SslOptions options) {
             SSLEngine unused = tls.configure(tls.context.createSSLEngine(), true);
         } catch (IllegalArgumentException e) {
             throw new LinkException(
-                    "The SSL bundle of the links has a cipher or protocol that this JVM does not" + " support: "
+                    "The SSL bundle of the links has a cipher or protocol that this JVM does not support: "
                             + e.getMessage(),
                     e);
         }

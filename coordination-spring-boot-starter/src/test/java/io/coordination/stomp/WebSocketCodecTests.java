@@ -115,10 +115,8 @@ class WebSocketCodecTests {
         "8b8000000000, a frame has the unknown opcode 11",
         "098000000000, a control frame is fragmented or too long",
         "89fe007e00000000, a control frame is fragmented or too long",
-        "808000000000, 'a message begins inside another message, or a continuation frame has no"
-                + " message to continue'",
-        "028000000000828000000000, 'a message begins inside another message, or a continuation frame"
-                + " has no message to continue'",
+        "808000000000, 'a message begins inside another message, or a continuation frame arrives without one'",
+        "028000000000828000000000, 'a message begins inside another message, or a continuation frame arrives without one'",
         "82ffffffffffffffffff00000000, a frame has a negative length",
         "88810000000000, a close frame has an incomplete code",
         "88830000000003e8c3, the text of a close frame must be UTF-8",

@@ -90,8 +90,8 @@ public final class ListenersSuite {
                         + Servers.DEFAULT_DELAY.toMillis() + " ms, and the databases flush each commit.",
                 "Each row is a Spring Boot application with its own database, a pool of " + setup.poolSize()
                         + " connections, " + setup.publishers() + " publishing threads and " + threads
-                        + " handler threads. The starter also opens its usual connections outside the" + " pool.",
-                "The handler inserts a shipment, in some trials after reading the order." + " A trial has " + orders
+                        + " handler threads. The starter also opens its usual connections outside the pool.",
+                "The handler inserts a shipment, in some trials after reading the order. A trial has " + orders
                         + " orders. The run fails unless each order has exactly one shipment.",
                 "**`oncePerApplication`** uses `store: jdbc` and the default settings."
                         + " Each order has its own key, unless the row states otherwise."

@@ -212,7 +212,7 @@ public final class MessagesSuite {
         page.addParagraph("A message lists only the members from which its sender has received something since"
                 + " its previous message (one member here), and omits idle members."
                 + " Progress reports list all members. They are sent to each member 0.1 s after a"
-                + " message was handled (0.5 s with 50 members), or after every 256 messages from one" + " sender.");
+                + " message was handled (0.5 s with 50 members), or after every 256 messages from one sender.");
         int last = perMessage.size() - 1;
         goals.addUpperBound(
                 "bytes that " + (OVERHEAD_MEMBER_COUNTS.get(last) - OVERHEAD_MEMBER_COUNTS.get(0))

@@ -44,7 +44,7 @@ public final class DiscoverySuite {
                 + " server on this machine. Each figure comes from one trial, except that the 50"
                 + " instances start three times; the first time, their code is not yet compiled."
                 + " A start that has not finished after 60 s is aborted and counts as 60 s."
-                + " Their 1,225 TLS handshakes share the cores of this machine." + " Messages are 100 bytes long.");
+                + " Their 1,225 TLS handshakes share the cores of this machine. Messages are 100 bytes long.");
         try (Database postgres = Database.startPostgres()) {
             new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.createPool());
             measure("PostgreSQL", self -> DiscoveredInstance.StoreAccess.of(postgres, self));

@@ -22,7 +22,7 @@ public final class StoresSuite {
         LogSilencer.silence();
         ResultPage page = new ResultPage("Locks in a database and in Redis");
         page.addList(List.of(
-                "The servers run on this machine, without replicas." + " A TCP relay delays each response by "
+                "The servers run on this machine, without replicas. A TCP relay delays each response by "
                         + Servers.DEFAULT_DELAY.toMillis() + " ms.",
                 "PostgreSQL and MariaDB flush each commit to disk. Redis keeps nothing on disk.",
                 "Each instance is a Spring Boot application with Actuator and default settings, so its pool has 10 connections. All instances share one JVM.",

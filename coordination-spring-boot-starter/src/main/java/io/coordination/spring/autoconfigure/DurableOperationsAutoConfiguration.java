@@ -76,7 +76,7 @@ public final class DurableOperationsAutoConfiguration {
                                 + MissingDataSourceAnalyzer.R2DBC_HINT),
                 requireLazily(
                         codec,
-                        "The application must have Jackson to serialize the arguments of durable" + " operations. "
+                        "The application must have Jackson to serialize the arguments of durable operations. "
                                 + JsonLibrary.MISSING_DEPENDENCY_HINT),
                 SingletonSupplier.of(executor::getObject)::obtain,
                 SingletonSupplier.of(locks::getObject)::obtain,
@@ -149,7 +149,7 @@ public final class DurableOperationsAutoConfiguration {
                         String.valueOf(unusable.getMessage()));
             } catch (DataAccessException unavailable) {
                 log.warn(
-                        "The database does not respond. Durable operations cannot begin until it does:" + " {}",
+                        "The database does not respond. Durable operations cannot begin until it does: {}",
                         unavailable.toString());
             }
             return journal;

@@ -73,7 +73,7 @@ public final class JdbcOutboxAutoConfiguration {
             }
         } catch (DataAccessException unavailable) {
             log.warn(
-                    "The database does not respond. Durable messages cannot be published until it" + " does: {}",
+                    "The database does not respond. Durable messages cannot be published until it does: {}",
                     unavailable.toString());
         }
         return outbox;

@@ -80,8 +80,8 @@ final class PeerRules {
         boolean isWebSocket = "ws".equals(uri.getScheme()) || "wss".equals(uri.getScheme());
         if (!isWebSocket || uri.getHost() == null || uri.getPort() < 0) {
             throw new IllegalArgumentException(
-                    "The address must be ws://host:port, or wss://host:port with certificates, but was" + " \""
-                            + address + "\".");
+                    "The address must be ws://host:port, or wss://host:port with certificates, but was \"" + address
+                            + "\".");
         }
         if (uri.getUserInfo() != null || uri.getQuery() != null || uri.getFragment() != null) {
             throw new IllegalArgumentException(
@@ -109,7 +109,7 @@ final class PeerRules {
         if (peers.role() == Role.WORKER && !peers.workers() && properties.effectiveStore() == Store.PEERS) {
             rules.reject(
                     "peers.workers",
-                    "This instance is a worker, but workers=false prevents workers from acquiring" + " locks.");
+                    "This instance is a worker, but workers=false prevents workers from acquiring locks.");
         }
     }
 

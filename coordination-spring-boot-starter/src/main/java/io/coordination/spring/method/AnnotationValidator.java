@@ -105,7 +105,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
             type = AutoProxyUtils.determineTargetClass(beans, beanName);
         } catch (RuntimeException | LinkageError ex) {
             log.debug(
-                    "Cannot determine the class of bean {}; its methods will be checked when they are" + " called",
+                    "Cannot determine the class of bean {}; its methods will be checked when they are called",
                     beanName,
                     ex);
             return null;

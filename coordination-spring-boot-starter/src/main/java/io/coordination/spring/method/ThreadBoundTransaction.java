@@ -23,7 +23,7 @@ final class ThreadBoundTransaction implements RunningTransaction {
         TransactionSynchronizationManager.registerSynchronization(
                 new ReleaseSynchronization(lease, frame, TransactionLeases.register(lease)));
         log.debug(
-                "The lock {} was acquired inside the transaction {} and is held until that transaction" + " completes",
+                "The lock {} was acquired inside the transaction {} and is held until that transaction completes",
                 lease.resource(),
                 TransactionSynchronizationManager.getCurrentTransactionName());
         return true;

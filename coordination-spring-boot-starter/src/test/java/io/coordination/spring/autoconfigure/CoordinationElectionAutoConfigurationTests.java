@@ -236,7 +236,7 @@ class CoordinationElectionAutoConfigurationTests {
                         .getFailure()
                         .hasMessageContaining("a group named \"expirry\"; its groups are [expiry]")
                         .hasMessageContaining(
-                                "@LeaderOnly: it returns CompletionStage and keeps running after it" + " has returned")
+                                "@LeaderOnly: it returns CompletionStage and keeps running after it has returned")
                         .hasMessageContaining("a skipped call has no value for its return type, which is int")
                         .hasMessageContaining("a final method cannot be intercepted"));
     }

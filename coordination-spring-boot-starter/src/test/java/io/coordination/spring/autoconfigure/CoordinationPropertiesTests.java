@@ -93,7 +93,7 @@ class CoordinationPropertiesTests {
         "coordination.messages.topics.order:paid.attempts,3,'coordination.messages.topics.\"[order:paid]\".attempts.'",
         "coordination.store,pears,'The value must be one of local, peers, jdbc, redis.'",
         "coordination.locks.lease,soon,'is not a duration. Write it as 30s'",
-        "coordination.peers.previous-members[1],box-b,'must come from one property source, starting at" + " [0]'",
+        "coordination.peers.previous-members[1],box-b,'must come from one property source, starting at [0]'",
         "coordination.locks.leaze,3s,'Did you mean coordination.locks.lease?'",
         "coordination.lokcs.lease,3s,'Did you mean coordination.locks.lease?'",
         "coordination.lease,3s,'Did you mean coordination.locks.lease?'",

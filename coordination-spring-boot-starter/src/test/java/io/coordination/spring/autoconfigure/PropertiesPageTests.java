@@ -13,7 +13,7 @@ class PropertiesPageTests {
 
     private static final String REGENERATION_HINT = "docs/properties.md does not match the Javadoc of the properties."
             + " To regenerate it: mvn -pl coordination-spring-boot-starter -am test"
-            + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false" + " -Dproperties.page=write";
+            + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false -Dproperties.page=write";
 
     @Test
     void pageMatchesConfigurationMetadata() throws IOException {

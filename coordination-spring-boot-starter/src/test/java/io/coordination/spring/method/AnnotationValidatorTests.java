@@ -73,7 +73,7 @@ class AnnotationValidatorTests {
                 "Keys.arithmetic(): key = \"2026-11\" evaluates to the same value for every call",
                 "Keys.function(Order): key = \"#twice(#order)\" calls an unknown function",
                 "Keys.assigned(Order): key = \"#order = 5\" modifies a value, but must be read-only",
-                "Keys.incremented(Order): key = \"#order.stops[0]++\" modifies a value, but must be" + " read-only",
+                "Keys.incremented(Order): key = \"#order.stops[0]++\" modifies a value, but must be read-only",
                 "Keys.decremented(Order): key = \"--#order\" modifies a value, but must be read-only");
     }
 

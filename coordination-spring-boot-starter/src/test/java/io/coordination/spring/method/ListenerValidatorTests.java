@@ -26,7 +26,7 @@ class ListenerValidatorTests {
                 "Unreachable.nothing(): it takes 0 parameters that are not valid for a listener",
                 "Unreachable.three(String, ReceivedMessage, int): it takes 3 parameters that are not"
                         + " valid for a listener",
-                "Unreachable.two(String, String): it takes 2 parameters that are not valid for a" + " listener",
+                "Unreachable.two(String, String): it takes 2 parameters that are not valid for a listener",
                 "Unreachable.rawMessage(ReceivedMessage): its payload type cannot be determined",
                 "Unreachable.wildcardMessage(ReceivedMessage): its payload type cannot be determined",
                 "Unreachable.generic(Object): its payload type cannot be determined");
@@ -37,7 +37,7 @@ class ListenerValidatorTests {
         assertProblems(
                 ListenerContext.with(Settings.class),
                 "Settings.noTopic(String): A topic must have 1 to 128 characters",
-                "Settings.placeholder(String): topic = \"${no.such.topic}\" refers to an undefined" + " property",
+                "Settings.placeholder(String): topic = \"${no.such.topic}\" refers to an undefined property",
                 "Settings.longName(String): The name of a subscriber must have 1 to 128 characters",
                 "Settings.many(String): concurrency: concurrency must be from 1 to 1024, but was -1",
                 "Settings.many(String): attempts: attempts must be at least 1, but was 0",
@@ -61,7 +61,7 @@ class ListenerValidatorTests {
         assertProblems(
                 ListenerContext.withDatabase(Closed.class, NotInInterface.class)
                         .withPropertyValues("spring.aop.proxy-target-class=false"),
-                "Closed.on(String): its proxy does not delegate this method." + " Make the method public and not final",
+                "Closed.on(String): its proxy does not delegate this method. Make the method public and not final",
                 "NotInInterface.on(String): its proxy does not delegate this method");
     }
 

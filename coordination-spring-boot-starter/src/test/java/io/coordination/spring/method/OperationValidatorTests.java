@@ -29,7 +29,7 @@ class OperationValidatorTests {
                 "Settings.unreadable(): timeout = \"soon\" is not a duration",
                 "Settings.many(): timeout: timeout must be positive",
                 "Settings.many(): retries: retries must be between 0 and 1000, but was -2",
-                "Settings.many(): rollbackAttempts: rollbackAttempts must be between 1 and 1000, but" + " was 0",
+                "Settings.many(): rollbackAttempts: rollbackAttempts must be between 1 and 1000, but was 0",
                 "Settings.many(): priority has 2 values",
                 "Settings.placeholder(): deadline = \"${no.such.deadline}\"",
                 "Settings.namePlaceholder(): name = \"${no.such.name}\"",
@@ -119,7 +119,7 @@ class OperationValidatorTests {
                 "Rollbacks.wrong(String): rollback = \"takesInt\" has incompatible parameters: ",
                 "Rollbacks.ambiguous(String): rollback = \"two\" is ambiguous: ",
                 "Rollbacks.staticOne(): rollback = \"shared\" is static",
-                "Rollbacks.unfollowed(): rollback = \"later\" has an unsupported return type: it" + " returns Future");
+                "Rollbacks.unfollowed(): rollback = \"later\" has an unsupported return type: it returns Future");
     }
 
     @Test

@@ -34,7 +34,7 @@ final class BackgroundTasks {
                         .join();
             } catch (CompletionException failed) {
                 failures.add(new AssertionError(
-                        "The action that the other instance ran before releasing a requested lock has" + " failed: "
+                        "The action that the other instance ran before releasing a requested lock has failed: "
                                 + failed.getCause(),
                         failed.getCause()));
             }

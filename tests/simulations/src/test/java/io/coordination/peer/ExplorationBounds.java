@@ -47,7 +47,7 @@ record ExplorationBounds(int requests, int sends, int ticks, int leaseTicks, int
 
     String describe() {
         return String.format(
-                "each of two requesters requests %d times and sends %d times, %d ticks, leases of %d," + " %s",
+                "each of two requesters requests %d times and sends %d times, %d ticks, leases of %d, %s",
                 requests,
                 sends,
                 ticks,

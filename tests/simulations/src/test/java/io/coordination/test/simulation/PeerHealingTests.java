@@ -51,7 +51,7 @@ class PeerHealingTests {
             maxFractionOfBound = Math.max(maxFractionOfBound, (double) elapsed / timeBoundNanos(nodes.size()));
         }
         System.out.printf(
-                "healed: %d walks, %d crashes, all served within %.2f lease durations, %.0f %% of the" + " bound%n",
+                "healed: %d walks, %d crashes, all served within %.2f lease durations, %.0f %% of the bound%n",
                 SEEDS, crashCount, (double) maxElapsed / LEASE.toNanos(), 100 * maxFractionOfBound);
         assertThat(maxFractionOfBound)
                 .as("elapsed time as a fraction of the time bound")

@@ -310,7 +310,7 @@ class IncidentTests {
     @Test
     void leaderStepsDown() {
         page.awaitText("leaders", "billing web");
-        String leader = page.find("#leaders td + td").getText();
+        Object leader = page.executeScript("return document.querySelector('#leaders td + td').innerText");
         page.clickAndConfirm("leaders");
         page.awaitText("leaders", "billing (?!" + leader + ")web");
     }
