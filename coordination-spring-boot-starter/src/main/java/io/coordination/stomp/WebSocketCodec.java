@@ -141,7 +141,7 @@ final class WebSocketCodec {
             require(opcode <= BINARY, "a frame has the unknown opcode " + opcode);
             require(
                     (opcode == CONTINUATION) == (messageOpcode != 0),
-                    "a message begins inside another message, or a continuation frame arrives without one");
+                    "a message starts inside another, or a continuation arrives without one");
             messageOpcode = opcode == CONTINUATION ? messageOpcode : opcode;
         }
         isInPayload = true;
