@@ -135,7 +135,7 @@ class AssertLockedTests {
         locks.run(
                 Resource.of("seat", "13"),
                 lease -> assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12))
-                        .hasMessageEndingWith("but it has \"seat\" [13]."));
+                        .hasMessageEndingWith("but it holds \"seat\" [13]."));
     }
 
     // ---- invalid actions of the other instance
