@@ -34,7 +34,7 @@ class FileCyclesTests {
             // A sealed type and its implementations
             "Dialect GenericDialect H2Dialect MySqlDialect PostgresDialect",
             // The state of one operation, lock claim or lease handle
-            "Caller OperationRun RollbackStack Step Turn Wait",
+            "OperationRun RollbackStack Step TransactionalCaller Turn Wait",
             "CallView OperationCall UntrackedWaitDetector",
             "Claim PendingReplies",
             "LeaseHandle ThreadFrames");
