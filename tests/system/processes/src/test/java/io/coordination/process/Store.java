@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
 import org.h2.tools.Server;
 
 /** The store that decides who holds a lease. */
@@ -62,7 +63,8 @@ enum Store {
             Server server =
                     Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
             return new Journal(
-                    "jdbc:h2:tcp://localhost:" + server.getPort() + "/mem:processes;DB_CLOSE_DELAY=-1", server::stop);
+                    "jdbc:h2:tcp://localhost:" + server.getPort() + "/mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1",
+                    server::stop);
         } catch (SQLException e) {
             throw new IllegalStateException("H2 failed to start.", e);
         }

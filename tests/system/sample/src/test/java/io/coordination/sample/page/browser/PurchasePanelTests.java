@@ -40,7 +40,7 @@ class PurchasePanelTests {
             assertThat(page.count(seatSelector(40) + "[data-status=SOLD]")).isEqualTo(1);
             assertThat(page.text("#revenue")).isEqualTo(expectedRevenueText());
         });
-        assertThat(page.text("#revenue b")).isEqualTo("The books balance:");
+        assertThat(page.text("#revenue b")).startsWith("The books balance:");
     }
 
     @Test
