@@ -39,10 +39,7 @@ final class PermitQueue {
     /** The number of placeholders that are sampled to determine the reason for a refusal. */
     private static final int REFUSAL_SAMPLE_SIZE = 16;
 
-    /**
-     * What this process knows about the permits. The methods are called while the queue's lock is held, and must not
-     * block.
-     */
+    /** The local view of the permits. The queue calls these methods under its lock, so they must not block. */
     interface PermitState {
 
         /** Returns false if the permit is known to be held or waited for. */
