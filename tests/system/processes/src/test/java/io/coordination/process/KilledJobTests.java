@@ -63,11 +63,15 @@ class KilledJobTests {
             start(cluster, store, "d");
             awaitTicks(cluster, 2);
 
+            // Block both jobs. A run that is paused before its first write would record its tick after later ones.
+            Attempt blockedAttempt = blockNextRun(cluster, PLAIN);
             Attempt pausedAttempt = blockNextRun(cluster, RELIABLE);
             cluster.signal(pausedAttempt.node(), "STOP");
+            cluster.sendLine(blockedAttempt.node());
             await(
                     "another process repeats the paused run",
                     () -> completedTicks(cluster, RELIABLE).contains(pausedAttempt.tick()));
+            awaitTicks(cluster, 1);
             cluster.signal(pausedAttempt.node(), "CONT");
             cluster.sendLine(pausedAttempt.node());
             awaitTicks(cluster, 3);
