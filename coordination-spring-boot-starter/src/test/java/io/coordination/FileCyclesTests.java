@@ -18,7 +18,7 @@ class FileCyclesTests {
 
     private static final List<String> ALLOWED_CYCLES = List.of(
             // A type and its builder
-            "AtomicOperationExecutor OperationExecutorBuilder TurnExecutor",
+            "AtomicOperationExecutor DefaultOperationExecutor OperationExecutorBuilder",
             "ConnectionsBuilder PublishedConnections",
             "DistributedLockManager LockManagerBuilder StripedLockManager",
             "PeerChannel PeerChannelBuilder",
@@ -34,7 +34,7 @@ class FileCyclesTests {
             // A sealed type and its implementations
             "Dialect GenericDialect H2Dialect MySqlDialect PostgresDialect",
             // The state of one operation, lock claim or lease handle
-            "OperationRun RollbackStack Step TransactionalCaller Turn Wait",
+            "OperationRun OperationTask RollbackStack Step TransactionalCaller Wait",
             "CallView OperationCall UntrackedWaitDetector",
             "Claim PendingReplies",
             "LeaseHandle ThreadFrames");

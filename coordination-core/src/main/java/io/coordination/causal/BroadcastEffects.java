@@ -33,7 +33,8 @@ interface BroadcastEffects {
     int deliver(UnhandledMessage message);
 
     /**
-     * Requests the subscribers' state after all messages delivered so far, and then calls {@link CutRequestHandler#onCutTaken}.
+     * Requests the subscribers' state after all messages delivered so far, and then calls
+     * {@link CutRequestHandler#onCutTaken}.
      */
     void takeCut(ProcessId requester, long attempt, Cut cut);
 

@@ -3,8 +3,8 @@ package io.coordination.causal;
 /**
  * How one vector clock relates to another.
  *
- * <p>Source: C. Fidge, "Timestamps in message-passing systems that preserve the partial ordering", 1988; F. Mattern, "Virtual
- * time and global states of distributed systems", 1989.
+ * <p>Source: C. Fidge, "Timestamps in message-passing systems that preserve the partial ordering", 1988; F. Mattern,
+ * "Virtual time and global states of distributed systems", 1989.
  */
 public enum ClockOrder {
     /** This clock happens before the other: no entry is larger, and at least one is smaller. */

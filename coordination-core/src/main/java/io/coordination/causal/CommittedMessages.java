@@ -55,8 +55,8 @@ class CommittedMessages {
     }
 
     /**
-     * Reserves capacity for a message. The caller must then call {@link #add}, {@link #onTransactionEnded} or {@link #releaseCapacity}.
-     * Handlers never wait, because other instances may be waiting for them.
+     * Reserves capacity for a message. The caller must then call {@link #add}, {@link #onTransactionEnded} or
+     * {@link #releaseCapacity}. Handlers never wait, because other instances may be waiting for them.
      */
     final void reserve(PendingMessage message) {
         Duration timeout =

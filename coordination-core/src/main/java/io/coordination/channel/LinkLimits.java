@@ -16,8 +16,8 @@ final class LinkLimits {
 
     static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(3);
     /**
-     * Replaces {@link #MAX_RETRY_DELAY} for a worker without any link, because a starting voter looks for other instances
-     * for one second.
+     * Replaces {@link #MAX_RETRY_DELAY} for a worker without any link, because a starting voter looks for other
+     * instances for one second.
      */
     static final Duration MAX_RETRY_DELAY_WITHOUT_LINKS = Duration.ofMillis(500);
 

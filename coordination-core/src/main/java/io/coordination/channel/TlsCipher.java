@@ -14,8 +14,8 @@ import javax.net.ssl.SSLException;
  * Only the dialer's hello is sent outside TLS, because the acceptor needs it to choose which key to pin. The
  * authentication proofs cover the hello.
  *
- * <p>A pipe expects its own handshake before it carries large messages. Both ends therefore also send an empty welcome,
- * an empty proof and an acceptance outside TLS. The link ignores these frames.
+ * <p>A pipe expects its own handshake before it carries large messages. Both ends therefore also send the handshake
+ * frames (welcome, proof, accepted), without content, outside TLS. The link ignores these frames.
  */
 final class TlsCipher implements LinkCipher {
     private static final Destination TLS = new Destination("tls");
@@ -23,7 +23,7 @@ final class TlsCipher implements LinkCipher {
     /** A group of frames, including its length prefix, fits into one TLS record. */
     private static final int GROUP_BYTES = (16 << 10) - Integer.BYTES;
 
-    /** Large enough for one record, even with a second session for the operator's certificates. */
+    /** Large enough for one record, even with a second session for the configured certificates. */
     private static final int CHUNK_BYTES = 17 << 10;
 
     /** The dialer updates the keys of both ends every hour. */
@@ -41,7 +41,7 @@ final class TlsCipher implements LinkCipher {
     private boolean hasFailed;
     private long pings;
 
-    /** @param hasVerifiedCertificates whether the pipe has already verified the operator's certificates */
+    /** @param hasVerifiedCertificates whether the pipe has already verified the configured certificates */
     TlsCipher(TlsPeer peer, Role role, boolean hasVerifiedCertificates) throws LinkRefusedException {
         this.role = role;
         TlsSession.Side side = role == Role.DIALER ? TlsSession.Side.CLIENT : TlsSession.Side.SERVER;
@@ -173,8 +173,8 @@ final class TlsCipher implements LinkCipher {
                 ? LinkRefusedException.tamperedInTransit()
                 : new LinkRefusedException(
                         Cause.SECRET,
-                        "the TLS handshake has failed: " + failure.getMessage()
-                                + ". If an instance has coordination.peers.ssl.bundle, all must have one and trust each other's"
-                                + " certificates.");
+                        "the TLS handshake failed: " + failure.getMessage()
+                                + ". If coordination.peers.ssl.bundle is set on one instance, it must be set on all, and"
+                                + " they must trust each other's certificates.");
     }
 }

@@ -45,7 +45,7 @@ public class WireReader {
     /** {@return the next byte, from 0 to 255} */
     public final int octet() throws MalformedMessageException {
         if (remaining() == 0) {
-            throw malformed("it ends too early");
+            throw malformed("it is truncated");
         }
         return bytes[position++] & 0xFF;
     }
@@ -147,7 +147,7 @@ public class WireReader {
     /** Verifies that no unread bytes remain. */
     public final void end() throws MalformedMessageException {
         if (remaining() != 0) {
-            throw malformed(remaining() + " bytes are left over");
+            throw malformed("it has trailing bytes: " + remaining());
         }
     }
 

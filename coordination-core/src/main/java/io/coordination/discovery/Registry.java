@@ -8,8 +8,8 @@ import java.util.List;
  * A registry, kept in a store, of the running processes of one application.
  *
  * <p>Called by one thread at a time. Calls may block for a bounded time, and may throw any unchecked exception, in
- * which case the call may still have taken effect. A list contains every entry that was put before it. Only the store's
- * clock is used.
+ * which case the call may still have taken effect. {@link #list} sees every {@link #put} that completed before the
+ * call. Only the store's clock is used.
  */
 public interface Registry {
     /**

@@ -91,7 +91,8 @@ final class Dispatcher {
     }
 
     /**
-     * Returns the next call to start, or null if there is none. The caller must report its outcome with {@link #onCallEnded}.
+     * Returns the next call to start, or null if there is none. The caller must report its outcome with
+     * {@link #onCallEnded}.
      */
     @Nullable
     Call nextCall(long now) {

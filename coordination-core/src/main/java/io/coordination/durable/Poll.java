@@ -43,7 +43,8 @@ record Poll(
     /**
      * The result of a poll.
      *
-     * @param nextPollDelay the time until another poll may find work, or null if there is no work until a new message arrives
+     * @param nextPollDelay the time until another poll may find work, or null if there is no work until a new message
+     *     arrives
      * @param needsLargerPage whether the log may have more keys beyond the page that was read
      */
     record Result(List<Claim> claims, @Nullable Duration nextPollDelay, boolean needsLargerPage) {}

@@ -32,7 +32,9 @@ final class JobStateMachine {
     /** An action requested by a step. */
     sealed interface Effect {}
 
-    /** Requests a write. The caller must report the result with {@link #onWriteResult} or {@link #onStoreUnreachable}. */
+    /**
+     * Requests a write. The caller must report the result with {@link #onWriteResult} or {@link #onStoreUnreachable}.
+     */
     record Write(Change change) implements Effect {}
 
     /** Requests a call of the job. The call continues with {@link #claim}, {@link #dismiss} or {@link #decline}. */

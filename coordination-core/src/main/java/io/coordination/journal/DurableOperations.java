@@ -16,8 +16,7 @@ import org.slf4j.Logger;
 
 /**
  * Operations that are undone even if their process dies. Each is written to a journal before its body runs. It then
- * succeeds, or its rollback runs at
- * least once on some instance, or it is reported as {@linkplain #stuck stuck}.
+ * succeeds, or its rollback runs at least once on some instance, or it is reported as {@linkplain #stuck stuck}.
  *
  * <pre>{@code
  * DurableOperation<Order, Receipt> charge = durable.define("charge", Order.class, Receipt.class)

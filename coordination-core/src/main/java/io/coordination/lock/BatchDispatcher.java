@@ -246,7 +246,8 @@ final class BatchDispatcher {
     /**
      * Records responses, and returns the replies to dispatch.
      *
-     * @param finishedBatch the batch that releases its slot; null for a response that arrived after the slot was released
+     * @param finishedBatch the batch that releases its slot; null for a response that arrived after the slot was
+     *     released
      */
     private List<Reply> recordResponses(@Nullable Batch finishedBatch, List<SentCall> completedCalls) {
         List<Object> responses = new ArrayList<>(completedCalls.size());

@@ -222,7 +222,7 @@ final class BlockedHolders implements LongWaits {
 
     private @Nullable Grant findValidGrant(Resource resource) {
         Grant grant = grantLookup.apply(resource);
-        return grant == null || grant.hasEnded() || grant.tenure.isExpired(time.now()) ? null : grant;
+        return grant == null || grant.hasEnded() || grant.storeLease.isExpired(time.now()) ? null : grant;
     }
 
     private List<Hold> findBlockedHolds(Resource resource, List<Thread> threads) {

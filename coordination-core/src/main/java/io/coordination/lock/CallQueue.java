@@ -119,8 +119,8 @@ final class CallQueue {
     }
 
     /**
-     * Returns the next batch, which occupies a slot until {@link #onBatchReturned} is called, or null if no batch may be sent
-     * now.
+     * Returns the next batch, which occupies a slot until {@link #onBatchReturned} is called, or null if no batch may
+     * be sent now.
      */
     @Nullable
     Batch take(long now) {

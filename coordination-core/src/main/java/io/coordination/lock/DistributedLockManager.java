@@ -20,14 +20,12 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Every method may be called from any thread, including virtual threads. {@code acquire}, {@code
- * tryAcquire}, {@code call}, {@code run} and their variants for several resources block the calling thread until the
- * lease
- * is obtained or the wait ends; an interrupt ends the wait immediately and withdraws the request. Leases are reentrant
- * in a frame, the scope in which a lease is bound to a thread: within {@link #call}, {@link #run} or a {@link
- * LeaseFrame}, acquiring the same resource on the same thread returns another handle on the same grant; elsewhere a
- * second
- * acquisition waits for the first.
+ * <p>Every method may be called from any thread, including virtual threads. {@code acquire}, {@code tryAcquire},
+ * {@code call}, {@code run} and their variants for several resources block the calling thread until the lease is
+ * obtained or the wait ends; an interrupt ends the wait immediately and withdraws the request.
+ *
+ * <p>Leases are reentrant within {@link #call}, {@link #run} or a {@link LeaseFrame}. There, a thread that acquires the
+ * same resource again gets another handle to its lease. Any other acquisition waits for the release.
  */
 public interface DistributedLockManager extends AutoCloseable {
 
@@ -198,11 +196,10 @@ public interface DistributedLockManager extends AutoCloseable {
     }
 
     /**
-     * Revokes the lease from its holder in this instance, for an operator who cannot wait for its
-     * {@linkplain LockOptions#maximumHold() maximum hold}. Waiters are then served. The holder is notified as for any
-     * other loss, and its work continues unless its lock options request an interrupt. Its writes are rejected only by
-     * a resource that checks tokens and has been notified through a {@link Fence}. Returns empty if this instance holds
-     * no lease on the resource.
+     * Forcibly releases a lease of this instance before its {@linkplain LockOptions#maximumHold() maximum hold} ends.
+     * Waiters are then served. The holder is notified as for any other loss, and its work continues unless its lock
+     * options request an interrupt. Its writes are rejected only if the resource checks fencing tokens and a
+     * {@link Fence} has shut out its token. Returns empty if this instance holds no lease on the resource.
      */
     Optional<LeaseLoss> revoke(Resource resource);
 

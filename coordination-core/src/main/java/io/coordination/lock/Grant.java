@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The grant of a lock to one waiter, which lasts from the issue of its token until its last handle is closed or the
  * lease is lost. Only the {@link ResourceLock} that issued the grant writes its state; any thread may read it.
- * Consecutive grants may share one {@link Tenure}, the period for which the store has leased the resource to this
+ * Consecutive grants may share one {@link StoreLease}, the period for which the store has leased the resource to this
  * process.
  */
 final class Grant implements WaitOutcome {
@@ -18,7 +18,7 @@ final class Grant implements WaitOutcome {
             AtomicIntegerFieldUpdater.newUpdater(Grant.class, "handles");
 
     final Waiter waiter;
-    final Tenure tenure;
+    final StoreLease storeLease;
     final Moment grantedAt;
 
     private final short handOverCount;
@@ -63,10 +63,10 @@ final class Grant implements WaitOutcome {
     @Nullable
     RunningBody runningBody;
 
-    Grant(Waiter waiter, Tenure tenure, Moment grantedAt) {
+    Grant(Waiter waiter, StoreLease storeLease, Moment grantedAt) {
         this.waiter = waiter;
-        this.handOverCount = tenure.handOvers();
-        this.tenure = tenure;
+        this.handOverCount = storeLease.handOvers();
+        this.storeLease = storeLease;
         this.grantedAt = grantedAt;
     }
 
@@ -78,7 +78,7 @@ final class Grant implements WaitOutcome {
     }
 
     FencingToken token() {
-        return tenure.token(handOverCount);
+        return storeLease.token(handOverCount);
     }
 
     LossListeners lossListeners() {
@@ -151,7 +151,9 @@ final class Grant implements WaitOutcome {
         if (isHoldDelegatedToStore()) {
             return minimumHoldEnd();
         }
-        long leaseDue = waiter.options.renew() ? Math.min(tenure.deadline(), tenure.renewalDue()) : tenure.deadline();
+        long leaseDue = waiter.options.renew()
+                ? Math.min(storeLease.deadline(), storeLease.renewalDue())
+                : storeLease.deadline();
         if (storedHold != null) {
             leaseDue = Math.min(leaseDue, storedHold.due());
         }
@@ -171,11 +173,11 @@ final class Grant implements WaitOutcome {
      * handed over, because it would last too long if the next holder crashed.
      */
     boolean canHandOverTo(Waiter next, Moment now) {
-        return (storedHold == null || storedHold.requestedUntil() == 0) && tenure.canHandOverTo(next, now);
+        return (storedHold == null || storedHold.requestedUntil() == 0) && storeLease.canHandOverTo(next, now);
     }
 
     LeaseRequest createRenewalRequest(Duration duration, Moment now) {
-        return new LeaseRequest(waiter.resource, tenure.ticket, duration, waiter.holder, now);
+        return new LeaseRequest(waiter.resource, storeLease.ticket, duration, waiter.holder, now);
     }
 
     /** Returns the time until which other waiters are excluded, even if this grant has ended. */

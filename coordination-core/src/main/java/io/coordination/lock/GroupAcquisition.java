@@ -122,8 +122,8 @@ final class GroupAcquisition {
     }
 
     /**
-     * Returns the exception for the caller. A store that had only the last part of the wait to respond does not count
-     * as unavailable; otherwise the caller might proceed without its locks even though the store works.
+     * Returns the exception for the caller. If earlier locks used up most of the wait, a store timeout is reported as a
+     * busy lock. Otherwise the caller might proceed without its locks even though the store works.
      */
     LockNotAcquiredException translateFailure(LockNotAcquiredException notAcquired) {
         if (isStoreFailure(notAcquired)

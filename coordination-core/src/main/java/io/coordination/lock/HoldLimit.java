@@ -26,7 +26,7 @@ final class HoldLimit {
 
     /** Returns the maximum duration for which the grant can be renewed at once; see {@link LeaseStore#longestLease}. */
     Duration maxRenewal(Grant grant) {
-        return maxLease.compareTo(LockOptions.LONGEST) < 0 ? grant.tenure.lease : LockOptions.LONGEST;
+        return maxLease.compareTo(LockOptions.LONGEST) < 0 ? grant.storeLease.lease : LockOptions.LONGEST;
     }
 
     void warnIfExceeded(Grant grant, Duration minimumHold) {

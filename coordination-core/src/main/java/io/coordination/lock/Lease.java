@@ -45,7 +45,10 @@ public interface Lease extends AutoCloseable {
      */
     Duration remaining();
 
-    /** Throws {@link LeaseLostException} if the lease was lost, and {@link IllegalStateException} if this handle was closed. */
+    /**
+     * Throws {@link LeaseLostException} if the lease was lost, and {@link IllegalStateException} if this handle was
+     * closed.
+     */
     void ensureHeld();
 
     /**

@@ -51,7 +51,8 @@ final class LeaseHandle implements Lease {
     /**
      * The parts of a manager that its handles use.
      *
-     * @param callbackDispatcher wraps a task on the calling thread so that it later runs on the executor for user callbacks
+     * @param callbackDispatcher wraps a task on the calling thread so that it later runs on the executor for user
+     *     callbacks
      */
     record ManagerContext(
             TimeSource time,
@@ -108,7 +109,7 @@ final class LeaseHandle implements Lease {
     public LeaseState state() {
         if (!grant.hasEnded() && !isClosed()) {
             Moment now = manager.time.now();
-            if (grant.tenure.isExpired(now)) {
+            if (grant.storeLease.isExpired(now)) {
                 // The loss is final, even if the clock later moves back
                 step((lock, stepTime) -> lock.expireIfDue(now));
             }
@@ -121,7 +122,7 @@ final class LeaseHandle implements Lease {
     public Duration remaining() {
         LeaseState state = state();
         return state == LeaseState.HELD || state == LeaseState.AT_RISK
-                ? grant.tenure.remaining(manager.time.now())
+                ? grant.storeLease.remaining(manager.time.now())
                 : Duration.ZERO;
     }
 

@@ -116,7 +116,7 @@ record LockStatusReader(
                 grant.token(),
                 Instant.EPOCH.plus(grant.grantedAt.micros(), ChronoUnit.MICROS),
                 Duration.ofNanos(now.nanos() - grant.grantedAt.nanos()),
-                hold != null && grant.isHoldDelegatedToStore() ? hold.remaining(now) : grant.tenure.remaining(now),
+                hold != null && grant.isHoldDelegatedToStore() ? hold.remaining(now) : grant.storeLease.remaining(now),
                 grant.hasEnded() ? LeaseState.RELEASED : grant.state());
     }
 }

@@ -29,7 +29,7 @@ final class MinimumHolds {
             return;
         }
         if (grant.storedHold == null && grant.minimumHoldEnd() > now.nanos()) {
-            grant.storedHold = new StoredHold(grant.tenure, maxRenewal, now);
+            grant.storedHold = new StoredHold(grant.storeLease, maxRenewal, now);
         }
         if (grant.storedHold != null) {
             grant.storedHold.endAt(grant.minimumHoldEnd(), now);

@@ -64,7 +64,7 @@ final class ResourceLock {
         }
         long tokenBase = fastPath != null && isIdle() ? fastPath.tryAcquire(waiter, now) : 0;
         if (tokenBase != 0) {
-            grantTo(waiter, new Tenure(waiter.ticket, waiter.options.lease(), tokenBase, now), now);
+            grantTo(waiter, new StoreLease(waiter.ticket, waiter.options.lease(), tokenBase, now), now);
             return waiter;
         }
         waiter.isFirstBehindHolder = grant != null && waiters.queue.isEmpty();
@@ -102,16 +102,16 @@ final class ResourceLock {
      */
     boolean adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter waiter, Moment now) {
         expireIfDue(now);
-        Tenure newTenure = Tenure.of(request, granted, now);
-        if (grant != null && grant.hasEnded() && !newTenure.isExpired(now)) {
+        StoreLease newStoreLease = StoreLease.of(request, granted, now);
+        if (grant != null && grant.hasEnded() && !newStoreLease.isExpired(now)) {
             // The store no longer keeps the previous grant's minimum hold.
-            endTenure(grant.tenure, now);
+            endStoreLease(grant.storeLease, now);
         }
-        if (grant != null || newTenure.isExpired(now)) {
+        if (grant != null || newStoreLease.isExpired(now)) {
             withdraw(request, now);
             return false;
         }
-        grantTo(waiter, newTenure, now);
+        grantTo(waiter, newStoreLease, now);
         refuse(waiters.removeMatching(Waiter::isSingleAttempt), refusal(), now);
         if (storeRequest != null) {
             releases.begin(storeRequest.ticket, storeRequest.lease, now);
@@ -128,7 +128,7 @@ final class ResourceLock {
         expireIfDue(now);
         boolean isHeld = grant == unusedGrant && !unusedGrant.hasEnded();
         if (isHeld) {
-            grantTo(waiter, unusedGrant.tenure, now);
+            grantTo(waiter, unusedGrant.storeLease, now);
         }
         return isHeld;
     }
@@ -161,7 +161,7 @@ final class ResourceLock {
     void onRenewResponse(LeaseRequest request, RenewAnswer answer, Moment now) {
         expireIfDue(now);
         Grant currentGrant = grant;
-        if (currentGrant == null || !currentGrant.tenure.ticket.equals(request.ticket())) {
+        if (currentGrant == null || !currentGrant.storeLease.ticket.equals(request.ticket())) {
             return;
         }
         if (answer instanceof RenewAnswer.NotHeld) {
@@ -201,15 +201,15 @@ final class ResourceLock {
     }
 
     private void handOverOrRelease(Grant endedGrant, Moment now) {
-        Tenure tenure = endedGrant.tenure;
+        StoreLease storeLease = endedGrant.storeLease;
         Waiter next = waiters.queue.peek();
         if (next != null && endedGrant.canHandOverTo(next, now)) {
-            tenure.handOver();
-            grantTo(waiters.queue.remove(), tenure, now);
-        } else if (next == null && fastPath != null && fastPath.tryRelease(resource, tenure.ticket)) {
+            storeLease.handOver();
+            grantTo(waiters.queue.remove(), storeLease, now);
+        } else if (next == null && fastPath != null && fastPath.tryRelease(resource, storeLease.ticket)) {
             grant = null;
         } else {
-            endTenure(tenure, now);
+            endStoreLease(storeLease, now);
         }
     }
 
@@ -220,7 +220,7 @@ final class ResourceLock {
     void onWakeUp(Moment now) {
         expireIfDue(now);
         if (grant != null) {
-            grant.tenure.recordContention(true, now);
+            grant.storeLease.recordContention(true, now);
         }
         if (storeRequest != null) {
             storeRequest.onWakeUp(now);
@@ -287,7 +287,7 @@ final class ResourceLock {
     CompletableFuture<Boolean> confirmation(Grant endedGrant) {
         return grant == endedGrant
                 ? MinimumHolds.confirmation(endedGrant)
-                : releases.confirmation(endedGrant.tenure.ticket);
+                : releases.confirmation(endedGrant.storeLease.ticket);
     }
 
     /** Returns the reason why the waiters have no grant, or null if the store has not responded yet. */
@@ -327,15 +327,15 @@ final class ResourceLock {
 
     private void onGranted(LeaseRequest request, AcquireAnswer.Granted granted, Moment now) {
         if (storeRequest == null || !storeRequest.ticket.equals(request.ticket())) {
-            if (grant == null || !grant.tenure.ticket.equals(request.ticket())) {
+            if (grant == null || !grant.storeLease.ticket.equals(request.ticket())) {
                 withdraw(request, now);
             }
             return;
         }
         storeRequest = null;
-        Tenure newTenure = Tenure.of(request, granted, now);
+        StoreLease newStoreLease = StoreLease.of(request, granted, now);
         Waiter first = Objects.requireNonNull(waiters.queue.peek(), "a request must have a waiter");
-        if (newTenure.isExpired(now)) {
+        if (newStoreLease.isExpired(now)) {
             withdraw(request, now);
             // A released ticket is never reused.
             first.ticket = tickets.next(now);
@@ -344,20 +344,20 @@ final class ResourceLock {
             onAttemptFailed(now);
         } else if (!first.options.lease().equals(request.lease())) {
             // The lease was requested by an earlier waiter, which needed a different duration and has left.
-            endTenure(newTenure, now);
+            endStoreLease(newStoreLease, now);
         } else {
-            grantTo(waiters.queue.remove(), newTenure, now);
+            grantTo(waiters.queue.remove(), newStoreLease, now);
         }
     }
 
-    private void grantTo(Waiter waiter, Tenure tenure, Moment now) {
-        grant = new Grant(waiter, tenure, now);
+    private void grantTo(Waiter waiter, StoreLease storeLease, Moment now) {
+        grant = new Grant(waiter, storeLease, now);
         effects.add(new Effect.DeliverGrant(grant));
     }
 
-    /** Ends the {@link Tenure}: releases the lease and requests a new lease for the next waiter. */
-    private void endTenure(Tenure endedTenure, Moment now) {
-        releases.begin(endedTenure.ticket, endedTenure.lease, MinimumHolds.end(grant, effects), now);
+    /** Releases the lease in the store, and requests a new one for the next waiter. */
+    private void endStoreLease(StoreLease endedStoreLease, Moment now) {
+        releases.begin(endedStoreLease.ticket, endedStoreLease.lease, MinimumHolds.end(grant, effects), now);
         clearGrant(now);
     }
 
@@ -374,7 +374,7 @@ final class ResourceLock {
      * expired lease.
      */
     void expireIfDue(Moment now) {
-        if (grant != null && grant.tenure.isExpired(now)) {
+        if (grant != null && grant.storeLease.isExpired(now)) {
             handleLoss(grant, LeaseLoss.Reason.EXPIRED, now);
         }
     }
@@ -382,7 +382,7 @@ final class ResourceLock {
     private void handleLoss(Grant currentGrant, LeaseLoss.Reason reason, Moment now) {
         GrantTerminator.markLost(currentGrant, reason, now, effects);
         if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.onLeaseExpired(currentGrant, now, effects)) {
-            endTenure(currentGrant.tenure, now);
+            endStoreLease(currentGrant.storeLease, now);
         } else if (isShuttingDown || MinimumHolds.mayHaveElapsed(currentGrant, now)) {
             clearGrant(now);
         }

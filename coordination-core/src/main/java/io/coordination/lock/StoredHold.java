@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredHold {
 
-    private final Tenure tenure;
+    private final StoreLease storeLease;
 
     /** The maximum renewal that the store grants. */
     private final long maxRenewal;
@@ -33,8 +33,8 @@ final class StoredHold {
     @Nullable
     CompletableFuture<Boolean> confirmation;
 
-    StoredHold(Tenure tenure, Duration maxRenewal, Moment now) {
-        this.tenure = tenure;
+    StoredHold(StoreLease storeLease, Duration maxRenewal, Moment now) {
+        this.storeLease = storeLease;
         this.maxRenewal = maxRenewal.toNanos();
         this.since = now;
         this.confirmedFrom = now;
@@ -53,7 +53,7 @@ final class StoredHold {
     }
 
     boolean isConfirmed() {
-        return until <= Math.max(confirmedUntil, tenure.storeExpiry());
+        return until <= Math.max(confirmedUntil, storeLease.storeExpiry());
     }
 
     boolean isRenewalNeeded() {
@@ -82,7 +82,7 @@ final class StoredHold {
      * pending renewals of different lengths.
      */
     Duration startAttempt(Moment now) {
-        nextAttemptAt = now.nanos() + Math.max(tenure.lease.toNanos(), now.nanos() - since.nanos()) / 12;
+        nextAttemptAt = now.nanos() + Math.max(storeLease.lease.toNanos(), now.nanos() - since.nanos()) / 12;
         requestedUntil = Math.max(requestedUntil, until);
         return Duration.ofNanos(until - now.nanos());
     }
@@ -112,7 +112,7 @@ final class StoredHold {
      * an ordinary renewal shorten the lease.
      */
     void resetConfirmationIfRenewed() {
-        if (tenure.isRenewedAfter(confirmedFrom)) {
+        if (storeLease.isRenewedAfter(confirmedFrom)) {
             confirmedUntil = 0;
         }
     }

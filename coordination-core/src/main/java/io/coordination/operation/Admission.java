@@ -19,8 +19,9 @@ sealed interface Admission {
     /**
      * The submission was refused and nothing changed.
      *
-     * @param turn the scheduling state of the refused operation
+     * @param task the scheduling state of the refused operation
      * @param path the ids along a cycle or, for an unknown dependency, the ids of the operation and of that dependency
      */
-    record Refused(Turn turn, OperationRejectedException.Reason reason, List<String> path) implements Admission {}
+    record Refused(OperationTask task, OperationRejectedException.Reason reason, List<String> path)
+            implements Admission {}
 }

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>All methods may be called from any thread, including virtual threads. When called from an operation of the same
  * executor, {@link #execute} and {@link #start} run in that operation's execution slot, like
  * {@link OperationContext#execute}, whereas {@link #submit} queues an operation that needs its own slot. Operations are
- * kept
- * in memory and are lost when the process exits.
+ * kept in memory and are lost when the process exits.
  */
 public interface AtomicOperationExecutor extends AutoCloseable {
 

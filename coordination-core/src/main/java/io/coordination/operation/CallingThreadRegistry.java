@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks, for each thread, which operation it is running and which operations participate in its transactions. A
- * {@link Turn} is the scheduling state of one operation.
  */
 final class CallingThreadRegistry {
 
@@ -86,10 +85,10 @@ final class CallingThreadRegistry {
      * Records the operation that the calling thread is waiting for. Returns whether other threads may be waiting for
      * this thread's transactions.
      */
-    boolean recordWait(Turn turn) {
+    boolean recordWait(OperationTask task) {
         TransactionalCaller caller = callers.get();
         if (caller != null) {
-            stepLock.runLocked(() -> caller.awaitedOperation = turn);
+            stepLock.runLocked(() -> caller.awaitedOperation = task);
         }
         return caller != null;
     }
@@ -111,7 +110,8 @@ final class CallingThreadRegistry {
             if (target.caller == caller && target.requireRun().awaitsTransaction()) {
                 throw new OperationDeadlockException(List.of(target.id, target.id));
             }
-            Turn holder = target.key == null ? null : stepLock.lifecycle.scheduler.registry.queue.holder(target.key);
+            OperationTask holder =
+                    target.key == null ? null : stepLock.lifecycle.scheduler.registry.queue.holder(target.key);
             return holder != null && holder.caller == caller ? (OperationCall<?>) holder : null;
         });
     }
@@ -126,7 +126,7 @@ final class CallingThreadRegistry {
         if (key == null || caller == null) {
             return key;
         }
-        Turn enclosing = current.get();
+        OperationTask enclosing = current.get();
         // Operations with the same key never overlap, and the body of an asynchronous one may still be running
         stepLock.awaitUninterruptibly(() -> !caller.isRunning(key, enclosing));
         return stepLock.runLocked(() -> caller.isHoldingKey(key)) ? null : key;

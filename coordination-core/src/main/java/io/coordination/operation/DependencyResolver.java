@@ -6,8 +6,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Releases or skips the operations that depend on a finished operation. Each operation is represented by its
- * {@link Turn}.
+ * Releases or skips the operations that depend on a finished operation.
  */
 record DependencyResolver(OperationRegistry registry) {
 
@@ -15,33 +14,33 @@ record DependencyResolver(OperationRegistry registry) {
      * Called when the caller has been notified that a running operation failed. Dependents that only require its
      * completion keep waiting.
      */
-    void onFailure(Turn turn, Completion completion) {
-        turn.failed = true;
-        List<Turn.DependencyEdge> edges = turn.takeDependents();
-        List<Turn.DependencyEdge> remainingEdges = new ArrayList<>(edges);
-        remainingEdges.removeIf(Turn.DependencyEdge::needsSuccess);
-        turn.dependents = remainingEdges;
-        turn.finishedDependentCount = 0;
-        edges.stream().filter(Turn.DependencyEdge::needsSuccess).forEach(edge -> skip(edge, turn, completion));
+    void onFailure(OperationTask task, Completion completion) {
+        task.failed = true;
+        List<OperationTask.DependencyEdge> edges = task.takeDependents();
+        List<OperationTask.DependencyEdge> remainingEdges = new ArrayList<>(edges);
+        remainingEdges.removeIf(OperationTask.DependencyEdge::needsSuccess);
+        task.dependents = remainingEdges;
+        task.finishedDependentCount = 0;
+        edges.stream().filter(OperationTask.DependencyEdge::needsSuccess).forEach(edge -> skip(edge, task, completion));
     }
 
-    void onFinished(Turn turn, Completion completion) {
-        for (Turn.DependencyEdge edge : turn.takeDependents()) {
+    void onFinished(OperationTask task, Completion completion) {
+        for (OperationTask.DependencyEdge edge : task.takeDependents()) {
             if (edge.needsSuccess() && !completion.isSuccess()) {
-                skip(edge, turn, completion);
+                skip(edge, task, completion);
             } else {
                 markDependencyMet(edge.waiting());
             }
         }
     }
 
-    void markDependencyMet(Turn turn) {
-        if (turn.state == Turn.State.WAITING && --turn.unmetDependencies == 0) {
-            registry.enqueue(turn);
+    void markDependencyMet(OperationTask task) {
+        if (task.state == OperationTask.State.WAITING && --task.unmetDependencies == 0) {
+            registry.enqueue(task);
         }
     }
 
-    private void skip(Turn.DependencyEdge edge, Turn cause, Completion completion) {
+    private void skip(OperationTask.DependencyEdge edge, OperationTask cause, Completion completion) {
         skip(new SkipCause(edge.waiting(), null, cause.id, completion));
     }
 
@@ -54,16 +53,16 @@ record DependencyResolver(OperationRegistry registry) {
         pending.add(start);
         while (!pending.isEmpty()) {
             SkipCause next = pending.poll();
-            if (next.turn().state != Turn.State.WAITING) {
+            if (next.task().state != OperationTask.State.WAITING) {
                 continue;
             }
             registry.drop(
-                    next.turn(),
+                    next.task(),
                     new Completion(
                             OperationOutcome.SKIPPED,
                             next.toException(),
                             next.ending().endedAt()));
-            for (Turn.DependencyEdge edge : next.turn().takeDependents()) {
+            for (OperationTask.DependencyEdge edge : next.task().takeDependents()) {
                 if (edge.needsSuccess()) {
                     pending.add(new SkipCause(edge.waiting(), next, next.cause(), next.ending()));
                 } else {

@@ -6,30 +6,30 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the effects of an {@link OperationLifecycle} step. The methods are called during the step, and the effects
- * are applied afterwards. Each operation is represented by its {@link Turn}.
+ * are applied afterwards.
  */
 interface LifecycleEffects {
 
-    void onStarted(Turn turn, Moment now);
+    void onStarted(OperationTask task, Moment now);
 
     /** Notifies the caller of the outcome. */
-    void notifyCaller(Turn turn, Completion completion, @Nullable Object result);
+    void notifyCaller(OperationTask task, Completion completion, @Nullable Object result);
 
-    void stop(Turn turn, Throwable reason);
+    void stop(OperationTask task, Throwable reason);
 
-    void stopRollback(Turn turn);
+    void stopRollback(OperationTask task);
 
     /** Called when the body or the rollback was signaled to stop, but has not returned. */
-    void onAbandoned(Turn turn, Moment now);
+    void onAbandoned(OperationTask task, Moment now);
 
     /** Called when the body has returned, but the caller's transaction has not completed. */
-    void onAwaitingTransaction(Turn turn);
+    void onAwaitingTransaction(OperationTask task);
 
     /**
      * Called when the operation has finished. Its caller is also notified of the outcome, unless that has already
      * happened.
      */
-    void onSettled(Turn turn, OperationReport report);
+    void onSettled(OperationTask task, OperationReport report);
 
     /** Called when there has been no progress for a while although operations are queued. */
     void onStalled(Duration since, Moment now);

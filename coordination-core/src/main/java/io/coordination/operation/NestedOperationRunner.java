@@ -7,10 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs nested operations in the execution slot of their enclosing operation. The scheduler represents each operation as
- * a {@link Turn}.
+ * Runs nested operations in the execution slot of their enclosing operation.
  */
-record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, TurnLender lender, CallRunner runner) {
+record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, SlotLender lender, CallRunner runner) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
@@ -39,7 +38,7 @@ record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, Tu
                 try {
                     runner.runOnCallingThread(call);
                 } finally {
-                    lender.unblock(outer, new Wait.OnTurn(call));
+                    lender.unblock(outer, new Wait.OnOperation(call));
                 }
                 return call;
             }
@@ -53,14 +52,14 @@ record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, Tu
      * Whether the reason for a wait has disappeared since the last step, in which case no signal would end the wait.
      */
     private boolean isUnblocked(Wait blocker, OperationCall<?> call, OperationCall<?> outer) {
-        TurnScheduler scheduler = stepLock.lifecycle.scheduler;
+        OperationScheduler scheduler = stepLock.lifecycle.scheduler;
         if (blocker instanceof Wait.OnKey onKey) {
-            Turn holder = scheduler.registry.queue.holder(onKey.key());
+            OperationTask holder = scheduler.registry.queue.holder(onKey.key());
             return holder == null || holder == outer.root;
         }
-        Turn turn = ((Wait.OnTurn) blocker).turn();
-        return scheduler.findUnmetDependency(call, outer) != turn
-                && (call.key == null || outer.findConcurrentWithKey(call.key) != turn);
+        OperationTask task = ((Wait.OnOperation) blocker).task();
+        return scheduler.findUnmetDependency(call, outer) != task
+                && (call.key == null || outer.findConcurrentWithKey(call.key) != task);
     }
 
     private static void requireOuterRunning(OperationCall<?> call, OperationCall<?> outer) {

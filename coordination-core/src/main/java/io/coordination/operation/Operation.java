@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A unit of work that the executor schedules as a whole, consisting of a body and the settings for when and how it
- * runs. Immutable
- * and reusable; {@code with...} methods return a copy.
- * Options that are not set default to those of the executor.
+ * runs. Immutable and reusable; {@code with...} methods return a copy. Options that are not set default to those of the
+ * executor.
  *
  * <pre>{@code
  * Operation<Receipt> charge = Operation.of("charge", context -> payments.charge(order))

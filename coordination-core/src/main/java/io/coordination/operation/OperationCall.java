@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A submitted operation. It serves as the handle and as the context of the body, and holds the state that its threads
- * need in addition to the scheduling state in {@link Turn}.
+ * need in addition to the scheduling state in {@link OperationTask}.
  */
-final class OperationCall<T extends @Nullable Object> extends Turn
+final class OperationCall<T extends @Nullable Object> extends OperationTask
         implements ResultFuture.Source, OperationHandle<T>, OperationContext, InterceptedCall.Source {
 
     /** The executor that runs the operation. */
@@ -52,7 +52,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
          * Retains the id of a finished operation after that id was exposed to the application, because other operations
          * may now depend on it.
          */
-        void retainId(Turn finished, OperationOutcome outcome);
+        void retainId(OperationTask finished, OperationOutcome outcome);
     }
 
     final Owner owner;

@@ -12,9 +12,9 @@ public final class OperationCancelledException extends CancellationException {
 
     private final String id;
 
-    OperationCancelledException(Turn turn, String reason) {
-        super("The operation " + turn + " was cancelled: " + reason + ".");
-        this.id = turn.id;
+    OperationCancelledException(OperationTask task, String reason) {
+        super("The operation " + task + " was cancelled: " + reason + ".");
+        this.id = task.id;
     }
 
     /** {@return the id of the operation} */

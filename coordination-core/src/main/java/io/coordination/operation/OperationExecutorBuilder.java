@@ -188,11 +188,11 @@ public final class OperationExecutorBuilder {
 
     /** {@return a new executor} */
     public AtomicOperationExecutor build() {
-        return new TurnExecutor(this);
+        return new DefaultOperationExecutor(this);
     }
 
-    TurnRules turnRules() {
-        return new TurnRules(
+    SchedulingRules schedulingRules() {
+        return new SchedulingRules(
                 name,
                 concurrency,
                 queueCapacity,

@@ -56,7 +56,10 @@ public interface OperationInterceptor {
     /** Called when an operation that has a rollback but no interceptor starts directly within this one. */
     default void onNestedOperation(String name) {}
 
-    /** Called after all rollbacks, before the leases are released. Not called if the executor is closed first. Must not throw. */
+    /**
+     * Called after all rollbacks, before the leases are released. Not called if the executor is closed first. Must not
+     * throw.
+     */
     void onEnded();
 
     /** See {@link OperationContext#attemptId}. */

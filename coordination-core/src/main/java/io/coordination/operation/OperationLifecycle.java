@@ -11,19 +11,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives operations, each represented by a {@link Turn}, from submission to completion. {@link TurnScheduler} decides
+ * Drives operations from submission to completion. {@link OperationScheduler} decides
  * which operation runs next, {@link OperationRun} tracks the progress of that operation, and this class connects the
  * two. It is a pure state machine that receives the time and emits {@link LifecycleEffects}. Each caller is notified of
  * exactly one outcome, each operation ends once, and its execution slot is released once.
  */
 final class OperationLifecycle {
 
-    final TurnScheduler scheduler;
+    final OperationScheduler scheduler;
     private final StallDetector stallDetector;
     private final SlotShortageDetector shortageDetector = new SlotShortageDetector();
-    private final Set<Turn> runningOperations = new LinkedHashSet<>();
+    private final Set<OperationTask> runningOperations = new LinkedHashSet<>();
 
-    OperationLifecycle(TurnScheduler scheduler, Duration stallThreshold) {
+    OperationLifecycle(OperationScheduler scheduler, Duration stallThreshold) {
         this.scheduler = scheduler;
         this.stallDetector = new StallDetector(stallThreshold);
     }
@@ -31,36 +31,36 @@ final class OperationLifecycle {
     /**
      * Starts an operation in the execution slot of another one, unless it must first wait for a dependency or a key.
      */
-    Admission startNested(Turn turn, Turn outer, Moment now, LifecycleEffects effects) {
-        Turn duplicate = scheduler.registry.find(turn.id);
-        if (duplicate != null && turn.replacesDuplicate() && duplicate.isPending()) {
-            scheduler.endUnstarted(duplicate, TurnScheduler.createReplacedCompletion(duplicate, now.nanos()));
+    Admission startNested(OperationTask task, OperationTask outer, Moment now, LifecycleEffects effects) {
+        OperationTask duplicate = scheduler.registry.find(task.id);
+        if (duplicate != null && task.replacesDuplicate() && duplicate.isPending()) {
+            scheduler.endUnstarted(duplicate, OperationScheduler.createReplacedCompletion(duplicate, now.nanos()));
         }
-        Admission.Refused refused = scheduler.validateNested(turn, outer, now.nanos());
+        Admission.Refused refused = scheduler.validateNested(task, outer, now.nanos());
         if (refused != null) {
             return refused;
         }
-        Turn unmetDependency = scheduler.findUnmetDependency(turn, outer);
+        OperationTask unmetDependency = scheduler.findUnmetDependency(task, outer);
         if (unmetDependency != null) {
-            return new Admission.Blocked(new Wait.OnTurn(unmetDependency));
+            return new Admission.Blocked(new Wait.OnOperation(unmetDependency));
         }
-        SkipCause skipCause = scheduler.findNestedSkipCause(turn, now.nanos());
+        SkipCause skipCause = scheduler.findNestedSkipCause(task, now.nanos());
         if (skipCause != null) {
-            turn.outer = outer;
-            turn.state = Turn.State.FINISHED;
-            settle(turn, new Completion(OperationOutcome.SKIPPED, skipCause.toException(), now.nanos()), now, effects);
+            task.outer = outer;
+            task.state = OperationTask.State.FINISHED;
+            settle(task, new Completion(OperationOutcome.SKIPPED, skipCause.toException(), now.nanos()), now, effects);
             return new Admission.Accepted();
         }
-        Wait keyWait = turn.key == null ? null : scheduler.tryAcquireKey(turn.key, outer);
+        Wait keyWait = task.key == null ? null : scheduler.tryAcquireKey(task.key, outer);
         if (keyWait != null) {
             return new Admission.Blocked(keyWait);
         }
-        scheduler.beginNested(turn, outer);
+        scheduler.beginNested(task, outer);
         OperationRun outerRun = outer.requireRun();
-        outer.nested = Turn.addTo(outer.nested, turn);
-        outer.addWait(new Wait.OnTurn(turn));
-        turn.isForRollback = !outerRun.isBodyRunning() || outer.isRollback;
-        begin(turn, turn.isForRollback ? Alarm.NEVER : outerRun.bodyDeadline, now, effects);
+        outer.nested = OperationTask.addTo(outer.nested, task);
+        outer.addWait(new Wait.OnOperation(task));
+        task.isForRollback = !outerRun.isBodyRunning() || outer.isRollback;
+        begin(task, task.isForRollback ? Alarm.NEVER : outerRun.bodyDeadline, now, effects);
         return new Admission.Accepted();
     }
 
@@ -69,9 +69,9 @@ final class OperationLifecycle {
         for (DroppedOperation dropped = scheduler.registry.dropped.poll();
                 dropped != null;
                 dropped = scheduler.registry.dropped.poll()) {
-            settle(dropped.turn(), dropped.ending(), now, effects);
+            settle(dropped.task(), dropped.ending(), now, effects);
         }
-        for (Turn next = scheduler.grantNext(); next != null; next = scheduler.grantNext()) {
+        for (OperationTask next = scheduler.grantNext(); next != null; next = scheduler.grantNext()) {
             begin(next, Alarm.NEVER, now, effects);
         }
         if (shortageDetector.shouldReport(scheduler.registry.queue.first(), now.nanos())) {
@@ -83,24 +83,24 @@ final class OperationLifecycle {
         }
     }
 
-    void lendSlot(Turn turn, Turn lender, Moment now, LifecycleEffects effects) {
-        scheduler.lend(turn, lender);
-        begin(turn, Alarm.NEVER, now, effects);
+    void lendSlot(OperationTask task, OperationTask lender, Moment now, LifecycleEffects effects) {
+        scheduler.lend(task, lender);
+        begin(task, Alarm.NEVER, now, effects);
     }
 
-    private void begin(Turn turn, long latestDeadline, Moment now, LifecycleEffects effects) {
-        OperationRun run = new OperationRun(turn);
-        turn.run = run;
-        runningOperations.add(turn);
-        turn.firstStep = run.begin(now.nanos(), latestDeadline);
+    private void begin(OperationTask task, long latestDeadline, Moment now, LifecycleEffects effects) {
+        OperationRun run = new OperationRun(task);
+        task.run = run;
+        runningOperations.add(task);
+        task.firstStep = run.begin(now.nanos(), latestDeadline);
         effects.wakeAt(run.wakeAt());
         stallDetector.recordProgress(now.nanos());
-        effects.onStarted(turn, now);
+        effects.onStarted(task, now);
     }
 
     /** Called when the body has returned or thrown; see {@link OperationRun#onBodyExited}. */
     Step onBodyExited(
-            Turn turn,
+            OperationTask task,
             int attempt,
             boolean bodyStarted,
             @Nullable Object value,
@@ -108,18 +108,18 @@ final class OperationLifecycle {
             Moment now,
             LifecycleEffects effects) {
         if (thrown != null) {
-            cancelNested(turn, now, effects);
+            cancelNested(task, now, effects);
         }
         return afterTransition(
-                turn, turn.requireRun().onBodyExited(attempt, bodyStarted, value, thrown, now.nanos()), now, effects);
+                task, task.requireRun().onBodyExited(attempt, bodyStarted, value, thrown, now.nanos()), now, effects);
     }
 
-    Step onNestedExited(Turn turn, Moment now, LifecycleEffects effects) {
-        return afterTransition(turn, turn.requireRun().onNestedExited(now.nanos()), now, effects);
+    Step onNestedExited(OperationTask task, Moment now, LifecycleEffects effects) {
+        return afterTransition(task, task.requireRun().onNestedExited(now.nanos()), now, effects);
     }
 
-    Step onPauseElapsed(Turn turn, Moment now, LifecycleEffects effects) {
-        return afterTransition(turn, turn.requireRun().onPauseElapsed(now.nanos()), now, effects);
+    Step onPauseElapsed(OperationTask task, Moment now, LifecycleEffects effects) {
+        return afterTransition(task, task.requireRun().onPauseElapsed(now.nanos()), now, effects);
     }
 
     /**
@@ -127,33 +127,38 @@ final class OperationLifecycle {
      * nested in it.
      */
     Step onRollbackExited(
-            Turn turn, Turn target, @Nullable Throwable thrown, boolean ran, Moment now, LifecycleEffects effects) {
-        Step next = turn.requireRun().onRollbackExited(thrown, ran, now.nanos());
+            OperationTask task,
+            OperationTask target,
+            @Nullable Throwable thrown,
+            boolean ran,
+            Moment now,
+            LifecycleEffects effects) {
+        Step next = task.requireRun().onRollbackExited(thrown, ran, now.nanos());
         boolean isRetried = next instanceof Step.Pause pause && !pause.endsEarly();
-        if (target != turn && !isRetried) {
+        if (target != task && !isRetried) {
             scheduler.onRolledBack(target, new Completion(OperationOutcome.FAILED, thrown, now.nanos()));
         }
-        return afterTransition(turn, next, now, effects);
+        return afterTransition(task, next, now, effects);
     }
 
     /**
      * Called when the caller's transaction has completed. If it was rolled back, a successful operation in it is rolled
      * back too.
      */
-    Step onTransactionEnded(Turn turn, boolean committed, Moment now, LifecycleEffects effects) {
+    Step onTransactionEnded(OperationTask task, boolean committed, Moment now, LifecycleEffects effects) {
         if (!committed) {
-            invalidate(turn, "the transaction in which it was called was rolled back", now, effects);
+            invalidate(task, "the transaction in which it was called was rolled back", now, effects);
         }
-        turn.awaitsTransaction = false;
-        return afterTransition(turn, turn.requireRun().leaveTransaction(now.nanos()), now, effects);
+        task.awaitsTransaction = false;
+        return afterTransition(task, task.requireRun().leaveTransaction(now.nanos()), now, effects);
     }
 
-    private Step afterTransition(Turn turn, Step next, Moment now, LifecycleEffects effects) {
-        OperationRun run = turn.requireRun();
-        if (run.awaitsTransaction() && !turn.awaitsTransaction) {
-            notifyCaller(turn, now, effects);
-            effects.onAwaitingTransaction(turn);
-            scheduler.awaitTransaction(turn, run.createCompletion(now.nanos()));
+    private Step afterTransition(OperationTask task, Step next, Moment now, LifecycleEffects effects) {
+        OperationRun run = task.requireRun();
+        if (run.awaitsTransaction() && !task.awaitsTransaction) {
+            notifyCaller(task, now, effects);
+            effects.onAwaitingTransaction(task);
+            scheduler.awaitTransaction(task, run.createCompletion(now.nanos()));
             stallDetector.recordProgress(now.nanos());
         }
         effects.wakeAt(run.wakeAt());
@@ -163,19 +168,19 @@ final class OperationLifecycle {
     /** Performs the actions that are due for running operations. Returns the time of the next due action. */
     long tick(Moment now, LifecycleEffects effects) {
         long next = scheduler.registry.nextExpiry();
-        for (Turn turn : runningOperations()) {
-            for (OperationRun.DueAction due : turn.requireRun().tick(now.nanos())) {
+        for (OperationTask task : runningOperations()) {
+            for (OperationRun.DueAction due : task.requireRun().tick(now.nanos())) {
                 switch (due) {
-                    case NOTIFY_CALLER -> notifyCaller(turn, now, effects);
-                    case STOP_BODY -> stop(turn, now, effects);
+                    case NOTIFY_CALLER -> notifyCaller(task, now, effects);
+                    case STOP_BODY -> stop(task, now, effects);
                     case STOP_ROLLBACK -> {
-                        effects.stopRollback(turn);
-                        cancelNested(turn, now, effects);
+                        effects.stopRollback(task);
+                        cancelNested(task, now, effects);
                     }
-                    case ABANDON -> abandon(turn, now, effects);
+                    case ABANDON -> abandon(task, now, effects);
                 }
             }
-            next = Math.min(next, turn.requireRun().wakeAt());
+            next = Math.min(next, task.requireRun().wakeAt());
         }
         if (stallDetector.isDue(now.nanos()) && scheduler.registry.queuedCount > 0) {
             effects.onStalled(stallDetector.threshold, now);
@@ -184,69 +189,69 @@ final class OperationLifecycle {
     }
 
     void expire(Moment now) {
-        for (Turn turn = scheduler.registry.nextExpired(now.nanos());
-                turn != null;
-                turn = scheduler.registry.nextExpired(now.nanos())) {
+        for (OperationTask task = scheduler.registry.nextExpired(now.nanos());
+                task != null;
+                task = scheduler.registry.nextExpired(now.nanos())) {
             Throwable cause = OperationTimeoutException.queued(
-                    turn.operation.name(), turn.id, OperationReports.waitTimeOf(turn, now));
-            scheduler.endUnstarted(turn, new Completion(OperationOutcome.EXPIRED, cause, now.nanos()));
+                    task.operation.name(), task.id, OperationReports.waitTimeOf(task, now));
+            scheduler.endUnstarted(task, new Completion(OperationOutcome.EXPIRED, cause, now.nanos()));
         }
     }
 
-    private void abandon(Turn turn, Moment now, LifecycleEffects effects) {
-        effects.onAbandoned(turn, now);
-        OnAbandoned policy = turn.options.onAbandoned();
-        if (turn.hasSlot && policy != OnAbandoned.HOLD) {
-            scheduler.releaseSlot(turn);
+    private void abandon(OperationTask task, Moment now, LifecycleEffects effects) {
+        effects.onAbandoned(task, now);
+        OnAbandoned policy = task.options.onAbandoned();
+        if (task.hasSlot && policy != OnAbandoned.HOLD) {
+            scheduler.releaseSlot(task);
             if (policy == OnAbandoned.RELEASE_ALL) {
-                scheduler.releaseKeys(turn);
+                scheduler.releaseKeys(task);
             }
         }
     }
 
     /** Cancels an operation, whether or not it is running. Returns false if its outcome has already been decided. */
-    boolean cancel(Turn turn, Throwable cause, Moment now, LifecycleEffects effects) {
-        if (turn.isPending()) {
-            scheduler.endUnstarted(turn, new Completion(OperationOutcome.CANCELLED, cause, now.nanos()));
+    boolean cancel(OperationTask task, Throwable cause, Moment now, LifecycleEffects effects) {
+        if (task.isPending()) {
+            scheduler.endUnstarted(task, new Completion(OperationOutcome.CANCELLED, cause, now.nanos()));
             return true;
         }
-        OperationRun run = turn.run;
+        OperationRun run = task.run;
         if (run == null || !run.cancel(OperationOutcome.CANCELLED, cause, now.nanos())) {
             return false;
         }
-        stop(turn, now, effects);
+        stop(task, now, effects);
         effects.wakeAt(run.wakeAt());
         return true;
     }
 
-    private void stop(Turn turn, Moment now, LifecycleEffects effects) {
-        OperationRun run = turn.requireRun();
-        notifyCaller(turn, now, effects);
-        effects.stop(turn, Objects.requireNonNull(run.failure));
+    private void stop(OperationTask task, Moment now, LifecycleEffects effects) {
+        OperationRun run = task.requireRun();
+        notifyCaller(task, now, effects);
+        effects.stop(task, Objects.requireNonNull(run.failure));
         if (run.isBodyRunning()) {
-            cancelNested(turn, now, effects);
+            cancelNested(task, now, effects);
         }
     }
 
-    void cancelNested(Turn turn, Moment now, LifecycleEffects effects) {
-        for (Turn nested : List.copyOf(turn.nested)) {
-            invalidate(nested, "the operation " + turn.id + " is being stopped", now, effects);
+    void cancelNested(OperationTask task, Moment now, LifecycleEffects effects) {
+        for (OperationTask nested : List.copyOf(task.nested)) {
+            invalidate(nested, "the operation " + task.id + " is being stopped", now, effects);
         }
     }
 
-    private void invalidate(Turn turn, String reason, Moment now, LifecycleEffects effects) {
-        Throwable cause = new OperationCancelledException(turn, reason);
-        turn.requireRun().invalidateSuccess(cause);
-        cancel(turn, cause, now, effects);
+    private void invalidate(OperationTask task, String reason, Moment now, LifecycleEffects effects) {
+        Throwable cause = new OperationCancelledException(task, reason);
+        task.requireRun().invalidateSuccess(cause);
+        cancel(task, cause, now, effects);
     }
 
     /** Cancels the operations that have not started, and returns their number. */
     int cancelQueued(String reason, boolean keepCritical, Moment now, LifecycleEffects effects) {
         int count = 0;
-        for (Turn turn : scheduler.registry.listUnstarted()) {
-            boolean isKept = keepCritical && turn.priority == Priority.CRITICAL;
-            if (!isKept && turn.isPending()) {
-                cancel(turn, new OperationCancelledException(turn, reason), now, effects);
+        for (OperationTask task : scheduler.registry.listUnstarted()) {
+            boolean isKept = keepCritical && task.priority == Priority.CRITICAL;
+            if (!isKept && task.isPending()) {
+                cancel(task, new OperationCancelledException(task, reason), now, effects);
                 count++;
             }
         }
@@ -255,70 +260,70 @@ final class OperationLifecycle {
 
     void cancelAll(String reason, Moment now, LifecycleEffects effects) {
         cancelQueued(reason, false, now, effects);
-        for (Turn turn : runningOperations()) {
-            if (!turn.isWithinRollback()) {
-                cancel(turn, new OperationCancelledException(turn, reason), now, effects);
+        for (OperationTask task : runningOperations()) {
+            if (!task.isWithinRollback()) {
+                cancel(task, new OperationCancelledException(task, reason), now, effects);
             }
         }
     }
 
-    private void notifyCaller(Turn turn, Moment now, LifecycleEffects effects) {
-        OperationRun run = turn.requireRun();
+    private void notifyCaller(OperationTask task, Moment now, LifecycleEffects effects) {
+        OperationRun run = task.requireRun();
         if (!run.markCallerNotified()) {
             return;
         }
         Completion completion = run.createCompletion(now.nanos());
-        effects.notifyCaller(turn, completion, run.result);
+        effects.notifyCaller(task, completion, run.result);
         if (!completion.isSuccess()) {
-            scheduler.onFailure(turn, completion);
+            scheduler.onFailure(task, completion);
         }
     }
 
     /** Ends a running operation without waiting for it, because the executor is closed. */
-    void forceEnd(Turn turn, Moment now, LifecycleEffects effects) {
-        turn.requireRun()
+    void forceEnd(OperationTask task, Moment now, LifecycleEffects effects) {
+        task.requireRun()
                 .forceEnd(
-                        new OperationCancelledException(turn, "the executor was closed while it was running"),
+                        new OperationCancelledException(task, "the executor was closed while it was running"),
                         now.nanos());
-        end(turn, now, effects);
+        end(task, now, effects);
     }
 
     /** Ends an operation whose work is complete, and releases its execution slot. */
-    void end(Turn turn, Moment now, LifecycleEffects effects) {
-        if (turn.report != null) {
+    void end(OperationTask task, Moment now, LifecycleEffects effects) {
+        if (task.report != null) {
             return;
         }
-        OperationRun run = turn.requireRun();
-        runningOperations.remove(turn);
+        OperationRun run = task.requireRun();
+        runningOperations.remove(task);
         run.markCallerNotified();
         Completion completion = run.createCompletion(now.nanos());
-        settle(turn, completion, now, effects);
-        if (turn.outer != null) {
-            endNested(turn, run, turn.outer);
+        settle(task, completion, now, effects);
+        if (task.outer != null) {
+            endNested(task, run, task.outer);
         }
         if (completion.isSuccess() && !run.hasSucceeded()) {
             completion = completion.asFailure();
-            scheduler.registry.retainOutcome(turn, completion);
+            scheduler.registry.retainOutcome(task, completion);
         }
-        scheduler.finish(turn, completion);
+        scheduler.finish(task, completion);
         stallDetector.recordProgress(now.nanos());
     }
 
-    private static void endNested(Turn turn, OperationRun run, Turn outer) {
+    private static void endNested(OperationTask task, OperationRun run, OperationTask outer) {
         OperationRun outerRun = outer.requireRun();
-        outer.nested = Turn.removeFrom(outer.nested, turn);
+        outer.nested = OperationTask.removeFrom(outer.nested, task);
         if (run.hasSucceeded() && !outer.isRollback && (outerRun.isBodyRunning() || outerRun.awaitsTransaction())) {
             outerRun.adopt(run);
         }
     }
 
-    private static void settle(Turn turn, Completion completion, Moment now, LifecycleEffects effects) {
-        OperationReport report = OperationReports.of(turn, completion, now);
-        turn.report = report;
-        effects.onSettled(turn, report);
+    private static void settle(OperationTask task, Completion completion, Moment now, LifecycleEffects effects) {
+        OperationReport report = OperationReports.of(task, completion, now);
+        task.report = report;
+        effects.onSettled(task, report);
     }
 
-    List<Turn> runningOperations() {
+    List<OperationTask> runningOperations() {
         return List.copyOf(runningOperations);
     }
 

@@ -13,127 +13,130 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Indexes all unfinished operations (each represented by a {@link Turn}) by id, queue position and expiry time, and
- * retains the ids of finished operations.
+ * Indexes all unfinished operations by id, queue position and expiry time, and retains the ids of finished operations.
  */
 final class OperationRegistry {
 
-    private static final Comparator<Turn> BY_EXPIRY =
-            Comparator.<Turn>comparingLong(turn -> turn.expiresAt).thenComparingLong(turn -> turn.sequence);
+    private static final Comparator<OperationTask> BY_EXPIRY =
+            Comparator.<OperationTask>comparingLong(task -> task.expiresAt).thenComparingLong(task -> task.sequence);
 
-    private static final Comparator<Turn> BY_EVICTION = Comparator.<Turn, Priority>comparing(turn -> turn.priority)
-            .thenComparingLong(turn -> turn.sequence)
+    private static final Comparator<OperationTask> BY_EVICTION = Comparator.<OperationTask, Priority>comparing(
+                    task -> task.priority)
+            .thenComparingLong(task -> task.sequence)
             .reversed();
 
-    record DroppedOperation(Turn turn, Completion ending) {}
+    record DroppedOperation(OperationTask task, Completion ending) {}
 
-    final TurnRules rules;
-    final TurnQueue queue;
+    final SchedulingRules rules;
+    final OperationQueue queue;
     final FinishedIdCache finishedIds;
-    /** Operations that ended in the current step without having started. {@link OperationLifecycle#endStep} settles them. */
+    /**
+     * Operations that ended in the current step without having started. {@link OperationLifecycle#endStep} settles
+     * them.
+     */
     final Queue<DroppedOperation> dropped = new ArrayDeque<>();
 
-    final Map<String, Turn> active = new HashMap<>();
-    private final TreeSet<Turn> expiring = new TreeSet<>(BY_EXPIRY);
+    final Map<String, OperationTask> active = new HashMap<>();
+    private final TreeSet<OperationTask> expiring = new TreeSet<>(BY_EXPIRY);
     /** Queued operations in eviction order. */
-    final TreeSet<Turn> evictable = new TreeSet<>(BY_EVICTION);
+    final TreeSet<OperationTask> evictable = new TreeSet<>(BY_EVICTION);
 
     private long sequence;
     int waitingCount;
     int queuedCount;
 
-    OperationRegistry(TurnRules rules) {
+    OperationRegistry(SchedulingRules rules) {
         this.rules = rules;
-        this.queue = new TurnQueue(rules::compare);
+        this.queue = new OperationQueue(rules::compare);
         this.finishedIds = new FinishedIdCache(rules.maxRetainedIds(), rules.retentionNanos());
     }
 
     /** Returns the unfinished operation with the given id, or null if there is none. */
     @Nullable
-    Turn find(String id) {
+    OperationTask find(String id) {
         return active.get(id);
     }
 
-    void register(Turn turn) {
-        turn.sequence = ++sequence;
-        active.put(turn.id, turn);
+    void register(OperationTask task) {
+        task.sequence = ++sequence;
+        active.put(task.id, task);
         waitingCount++;
-        if (turn.expiresAt != Alarm.NEVER) {
-            expiring.add(turn);
+        if (task.expiresAt != Alarm.NEVER) {
+            expiring.add(task);
         }
     }
 
-    void markNestedStarted(Turn turn) {
-        turn.sequence = ++sequence;
-        if (turn.isIdKnown) {
-            active.put(turn.id, turn);
+    void markNestedStarted(OperationTask task) {
+        task.sequence = ++sequence;
+        if (task.isIdKnown) {
+            active.put(task.id, task);
         }
     }
 
-    void markStarted(Turn turn) {
-        dequeue(turn);
-        expiring.remove(turn);
+    void markStarted(OperationTask task) {
+        dequeue(task);
+        expiring.remove(task);
     }
 
-    void unregister(Turn turn, Completion ending) {
-        if (active.remove(turn.id, turn)) {
-            retainOutcome(turn, ending);
+    void unregister(OperationTask task, Completion ending) {
+        if (active.remove(task.id, task)) {
+            retainOutcome(task, ending);
         }
     }
 
     /** Retains the outcome of a finished operation if its id was exposed, because later operations may depend on it. */
-    void retainOutcome(Turn turn, Completion ending) {
-        if (turn.isIdKnown) {
-            finishedIds.add(turn.id, ending.outcome(), ending.endedAt());
+    void retainOutcome(OperationTask task, Completion ending) {
+        if (task.isIdKnown) {
+            finishedIds.add(task.id, ending.outcome(), ending.endedAt());
         }
     }
 
     /** Queues an operation whose dependencies have all finished. */
-    void enqueue(Turn turn) {
-        if (turn.state == Turn.State.WAITING) {
+    void enqueue(OperationTask task) {
+        if (task.state == OperationTask.State.WAITING) {
             waitingCount--;
         }
-        turn.state = Turn.State.QUEUED;
+        task.state = OperationTask.State.QUEUED;
         queuedCount++;
-        queue.add(turn);
+        queue.add(task);
         if (rules.evictsLowerPriority()) {
-            evictable.add(turn);
+            evictable.add(task);
         }
     }
 
-    private void dequeue(Turn turn) {
+    private void dequeue(OperationTask task) {
         queuedCount--;
-        queue.remove(turn);
+        queue.remove(task);
         if (rules.evictsLowerPriority()) {
-            evictable.remove(turn);
+            evictable.remove(task);
         }
     }
 
     /** Removes an operation that will never start. */
-    void drop(Turn turn, Completion ending) {
-        if (turn.state == Turn.State.QUEUED) {
-            dequeue(turn);
+    void drop(OperationTask task, Completion ending) {
+        if (task.state == OperationTask.State.QUEUED) {
+            dequeue(task);
         } else {
             waitingCount--;
         }
-        turn.state = Turn.State.FINISHED;
-        turn.clearPrerequisites();
-        expiring.remove(turn);
-        active.remove(turn.id, turn);
-        retainOutcome(turn, ending);
-        dropped.add(new DroppedOperation(turn, ending));
+        task.state = OperationTask.State.FINISHED;
+        task.clearPrerequisites();
+        expiring.remove(task);
+        active.remove(task.id, task);
+        retainOutcome(task, ending);
+        dropped.add(new DroppedOperation(task, ending));
     }
 
     /** Raises the priority of an operation and its dependencies to that of a dependent operation. */
-    void raisePriority(Turn turn, Priority priority) {
-        Deque<Turn> remaining = new ArrayDeque<>();
-        remaining.add(turn);
+    void raisePriority(OperationTask task, Priority priority) {
+        Deque<OperationTask> remaining = new ArrayDeque<>();
+        remaining.add(task);
         while (!remaining.isEmpty()) {
-            Turn next = remaining.poll();
+            OperationTask next = remaining.poll();
             if (!next.isPending() || next.priority.compareTo(priority) <= 0) {
                 continue;
             }
-            if (next.state == Turn.State.QUEUED) {
+            if (next.state == OperationTask.State.QUEUED) {
                 dequeue(next);
                 next.priority = priority;
                 enqueue(next);
@@ -146,7 +149,7 @@ final class OperationRegistry {
 
     /** Returns the next operation that has timed out in the queue, or null if there is none. The caller must end it. */
     @Nullable
-    Turn nextExpired(long now) {
+    OperationTask nextExpired(long now) {
         return expiring.isEmpty() || expiring.first().expiresAt > now ? null : expiring.first();
     }
 
@@ -155,17 +158,17 @@ final class OperationRegistry {
     }
 
     /** Returns the operations that have not started, in execution order, with those that wait for dependencies last. */
-    List<Turn> listUnstarted() {
-        List<Turn> turns = new ArrayList<>(waitingCount + queuedCount);
-        for (Turn turn : active.values()) {
-            if (turn.isPending()) {
-                turns.add(turn);
+    List<OperationTask> listUnstarted() {
+        List<OperationTask> tasks = new ArrayList<>(waitingCount + queuedCount);
+        for (OperationTask task : active.values()) {
+            if (task.isPending()) {
+                tasks.add(task);
             }
         }
-        turns.sort(Comparator.<Turn, Turn.State>comparing(turn -> turn.state)
+        tasks.sort(Comparator.<OperationTask, OperationTask.State>comparing(task -> task.state)
                 .reversed()
                 .thenComparing(rules::compare));
-        return turns;
+        return tasks;
     }
 
     int unstartedCount() {

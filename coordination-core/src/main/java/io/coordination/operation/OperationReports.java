@@ -11,50 +11,50 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the reports, statuses and counts that callers and observers receive from the executor's internal record of an
- * operation ({@link Turn}).
+ * operation.
  */
 final class OperationReports {
 
     private OperationReports() {}
 
-    static OperationReport of(Turn turn, Completion completion, Moment now) {
-        OperationRun run = turn.run;
+    static OperationReport of(OperationTask task, Completion completion, Moment now) {
+        OperationRun run = task.run;
         BodyOutcome body = run == null ? BodyOutcome.NOT_STARTED : run.body;
         return new OperationReport(
-                turn.id,
-                turn.operation.name(),
-                turn.options.priority(),
+                task.id,
+                task.operation.name(),
+                task.options.priority(),
                 completion.outcome(),
                 body,
                 run == null || body == BodyOutcome.NOT_STARTED ? 0 : run.attempt,
-                waitTimeOf(turn, now),
+                waitTimeOf(task, now),
                 run == null ? Duration.ZERO : run.ran(),
                 completion.failure(),
                 run == null ? List.of() : run.rollbackStack.reports,
-                turn.outer == null ? null : turn.outer.id,
+                task.outer == null ? null : task.outer.id,
                 toInstant(now.micros()));
     }
 
-    static OperationStatus createStatus(Turn turn, long submittedMicros, @Nullable String thread, Moment now) {
-        OperationRun run = turn.run;
+    static OperationStatus createStatus(OperationTask task, long submittedMicros, @Nullable String thread, Moment now) {
+        OperationRun run = task.run;
         return new OperationStatus(
-                turn.id,
-                turn.operation.name(),
-                turn.operation.key(),
-                turn.priority,
-                stateOf(turn),
+                task.id,
+                task.operation.name(),
+                task.operation.key(),
+                task.priority,
+                stateOf(task),
                 toInstant(submittedMicros),
-                waitTimeOf(turn, now),
+                waitTimeOf(task, now),
                 run == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, now.nanos() - run.startedAt)),
-                listUnfinishedDependencies(turn),
+                listUnfinishedDependencies(task),
                 thread);
     }
 
-    static OperationState stateOf(Turn turn) {
-        if (turn.run != null) {
-            return turn.run.state();
+    static OperationState stateOf(OperationTask task) {
+        if (task.run != null) {
+            return task.run.state();
         }
-        return switch (turn.state) {
+        return switch (task.state) {
             case WAITING -> OperationState.WAITING;
             case QUEUED -> OperationState.QUEUED;
             case STARTED -> OperationState.RUNNING;
@@ -62,24 +62,24 @@ final class OperationReports {
         };
     }
 
-    private static List<String> listUnfinishedDependencies(Turn turn) {
-        return turn.prerequisites.stream()
-                .filter(prerequisite -> prerequisite.state != Turn.State.FINISHED)
+    private static List<String> listUnfinishedDependencies(OperationTask task) {
+        return task.prerequisites.stream()
+                .filter(prerequisite -> prerequisite.state != OperationTask.State.FINISHED)
                 .limit(OperationStatus.MOST_SHOWN)
                 .map(prerequisite -> prerequisite.id)
                 .toList();
     }
 
-    static OperationCounts createCounts(TurnScheduler scheduler, List<Turn> running) {
+    static OperationCounts createCounts(OperationScheduler scheduler, List<OperationTask> running) {
         Map<Priority, Integer> queued = new EnumMap<>(Priority.class);
         for (Priority priority : Priority.values()) {
             queued.put(priority, scheduler.registry.queue.size(priority));
         }
-        List<Turn> abandoned = running.stream()
-                .filter(turn -> stateOf(turn) == OperationState.ABANDONED)
+        List<OperationTask> abandoned = running.stream()
+                .filter(task -> stateOf(task) == OperationState.ABANDONED)
                 .toList();
         long topLevelCount = running.stream()
-                .filter(turn -> turn.outer == null && stateOf(turn) != OperationState.ABANDONED)
+                .filter(task -> task.outer == null && stateOf(task) != OperationState.ABANDONED)
                 .count();
         return new OperationCounts(
                 queued,
@@ -92,9 +92,9 @@ final class OperationReports {
     }
 
     /** Returns the time from submission until the operation started, or until now if it has not started. */
-    static Duration waitTimeOf(Turn turn, Moment now) {
-        long until = turn.run == null ? now.nanos() : turn.run.startedAt;
-        return Duration.ofNanos(Math.max(0, until - turn.submittedAt));
+    static Duration waitTimeOf(OperationTask task, Moment now) {
+        long until = task.run == null ? now.nanos() : task.run.startedAt;
+        return Duration.ofNanos(Math.max(0, until - task.submittedAt));
     }
 
     private static Instant toInstant(long micros) {

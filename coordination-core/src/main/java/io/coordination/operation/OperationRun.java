@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks an operation ({@link Turn}) from the moment it starts. A pure state machine: it receives events and returns
+ * Tracks an operation from the moment it starts. A pure state machine: it receives events and returns
  * the next action. An outcome never changes once decided, and nothing is rolled back while the body is running.
  */
 final class OperationRun {
@@ -35,7 +35,7 @@ final class OperationRun {
         END
     }
 
-    private final Turn turn;
+    private final OperationTask task;
     private final OperationOptions options;
 
     long startedAt;
@@ -74,9 +74,9 @@ final class OperationRun {
     private Reason reason = Reason.FAILED;
     private boolean shouldRetryAfterRollback;
 
-    OperationRun(Turn turn) {
-        this.turn = turn;
-        this.options = turn.options;
+    OperationRun(OperationTask task) {
+        this.task = task;
+        this.options = task.options;
     }
 
     /**
@@ -86,7 +86,7 @@ final class OperationRun {
     Step begin(long now, long outerDeadline) {
         startedAt = now;
         bodyDeadline = Math.min(outerDeadline, Alarm.after(now, options.timeout()));
-        bodyDeadline = Math.min(bodyDeadline, Alarm.after(turn.submittedAt, options.deadline()));
+        bodyDeadline = Math.min(bodyDeadline, Alarm.after(task.submittedAt, options.deadline()));
         return startNextAttempt();
     }
 
@@ -121,7 +121,7 @@ final class OperationRun {
             return new Step.Nothing();
         }
         // The body does not wait for the transaction of a nested operation.
-        if (turn.hasNested(other -> !other.awaitsTransaction)) {
+        if (task.hasNested(other -> !other.awaitsTransaction)) {
             return new Step.AwaitNested();
         }
         abandoned = false;
@@ -166,9 +166,9 @@ final class OperationRun {
      */
     private Step conclude(Reason cause, long now) {
         reason = cause;
-        boolean holdsKeyOrLease = hasLease || turn.key != null || !turn.keys.isEmpty();
+        boolean holdsKeyOrLease = hasLease || task.key != null || !task.keys.isEmpty();
         if (isInTransaction
-                && (holdsKeyOrLease || hasRollbacks() || turn.hasNested(other -> other.awaitsTransaction))) {
+                && (holdsKeyOrLease || hasRollbacks() || task.hasNested(other -> other.awaitsTransaction))) {
             phase = Phase.TRANSACTION;
             return new Step.Nothing();
         }
@@ -176,14 +176,14 @@ final class OperationRun {
             return end(now);
         }
         shouldRetryAfterRollback = false;
-        if (turn.operation.rollback() != null && body != BodyOutcome.NOT_STARTED) {
-            addCompensation(new Compensation(turn, body, result));
+        if (task.operation.rollback() != null && body != BodyOutcome.NOT_STARTED) {
+            addCompensation(new Compensation(task, body, result));
         }
         return startNextRollback(now);
     }
 
     private boolean hasRollbacks() {
-        return turn.operation.rollback() != null || !rollbackStack.compensations.isEmpty();
+        return task.operation.rollback() != null || !rollbackStack.compensations.isEmpty();
     }
 
     void joinTransaction(boolean isUnderLease) {
@@ -244,7 +244,7 @@ final class OperationRun {
     private Step attemptRollback() {
         phase = Phase.UNDO;
         Throwable cause = lateFailure != null ? lateFailure : failure;
-        return rollbackStack.attempt(turn, reason, cause != null ? cause : bodyFailure);
+        return rollbackStack.attempt(task, reason, cause != null ? cause : bodyFailure);
     }
 
     /** Records that the rollback has exited. {@code ran} is false if its lease could not be acquired. */
@@ -304,7 +304,7 @@ final class OperationRun {
             Duration ran = Duration.ofNanos(now - startedAt);
             cancel(
                     OperationOutcome.TIMED_OUT,
-                    OperationTimeoutException.running(turn.operation.name(), turn.id, ran, hasRollbacks()),
+                    OperationTimeoutException.running(task.operation.name(), task.id, ran, hasRollbacks()),
                     now);
             return List.of(DueAction.NOTIFY_CALLER, DueAction.STOP_BODY);
         }
@@ -344,15 +344,15 @@ final class OperationRun {
      */
     void adopt(OperationRun nested) {
         List<Compensation> compensations = new ArrayList<>(nested.rollbackStack.compensations);
-        Operation<?> operation = nested.turn.operation;
+        Operation<?> operation = nested.task.operation;
         if (operation.rollback() != null || operation.id() != null) {
-            compensations.add(new Compensation(nested.turn, nested.body, nested.result));
+            compensations.add(new Compensation(nested.task, nested.body, nested.result));
         }
         compensations.forEach(this::addCompensation);
     }
 
     private void addCompensation(Compensation compensation) {
-        rollbackStack.compensations = Turn.addTo(rollbackStack.compensations, compensation);
+        rollbackStack.compensations = OperationTask.addTo(rollbackStack.compensations, compensation);
     }
 
     /** Ends the run without waiting for the body or the rollback, because the executor is closed. */

@@ -69,7 +69,7 @@ record OperationSubmitter(
         List<OperationHandle<?>> handles = new ArrayList<>(calls);
         Admission admission = stepLock.runStep((now, effects) -> admitOrWait(calls, handles, outer, effects));
         if (admission instanceof Refused rejection) {
-            throw reportRejection((OperationCall<?>) rejection.turn(), rejection);
+            throw reportRejection((OperationCall<?>) rejection.task(), rejection);
         }
         return handles;
     }
@@ -81,7 +81,7 @@ record OperationSubmitter(
     @Nullable
     OperationCall<?> joinTarget(OperationCall<?> call) {
         boolean canJoin = call.options.whenDuplicate() == WhenDuplicate.JOIN && !stepLock.shutdown.rejectsSubmissions;
-        Turn other = canJoin ? stepLock.lifecycle.scheduler.registry.find(call.id) : null;
+        OperationTask other = canJoin ? stepLock.lifecycle.scheduler.registry.find(call.id) : null;
         return other != null && call.operation.mayJoin(other.operation) ? (OperationCall<?>) other : null;
     }
 
@@ -151,14 +151,14 @@ record OperationSubmitter(
     }
 
     private String describe(Refused rejection) {
-        TurnRules rules = stepLock.lifecycle.scheduler.registry.rules;
+        SchedulingRules rules = stepLock.lifecycle.scheduler.registry.rules;
         String executor = rules.executorName();
         return switch (rejection.reason()) {
             case QUEUE_FULL ->
                 "the queue of " + executor + " is full: " + describeCapacity(rules)
                         + ". Submit it again later, increase the queue capacity, or set when-full to wait.";
             case DUPLICATE ->
-                rejection.turn().options.whenDuplicate() == WhenDuplicate.JOIN
+                rejection.task().options.whenDuplicate() == WhenDuplicate.JOIN
                         ? "an operation with the same id is running with different arguments. Use a different id."
                         : "an operation with the same id has not finished yet."
                                 + " Use a different id, or set whenDuplicate to join or replace the existing"
@@ -173,9 +173,9 @@ record OperationSubmitter(
         };
     }
 
-    private static String describeCapacity(TurnRules rules) {
+    private static String describeCapacity(SchedulingRules rules) {
         int reserved = rules.reservedForCritical();
         return "it holds " + rules.capacity() + " operations"
-                + (reserved == 0 ? "" : ", with " + reserved + " of its places reserved for critical operations");
+                + (reserved == 0 ? "" : ", with " + reserved + " of that capacity reserved for critical operations");
     }
 }

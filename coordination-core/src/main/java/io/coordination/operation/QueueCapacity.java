@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces the queue capacity for each priority, and selects queued operations ({@link Turn}s) to evict in favor of
+ * Enforces the queue capacity for each priority, and selects queued operations to evict in favor of
  * higher-priority ones.
  */
 record QueueCapacity(OperationRegistry registry, DependencyResolver dependents) {
@@ -20,19 +20,19 @@ record QueueCapacity(OperationRegistry registry, DependencyResolver dependents) 
      * Otherwise changes nothing and returns the first operation that does not fit.
      */
     @Nullable
-    Turn reserveCapacity(List<? extends Turn> turns, long now) {
-        List<Turn> replacedOperations = new ArrayList<>(0);
-        for (Turn turn : turns) {
-            Turn replaced = registry.find(turn.id);
+    OperationTask reserveCapacity(List<? extends OperationTask> tasks, long now) {
+        List<OperationTask> replacedOperations = new ArrayList<>(0);
+        for (OperationTask task : tasks) {
+            OperationTask replaced = registry.find(task.id);
             if (replaced != null) {
                 replacedOperations.add(replaced);
             }
         }
         int occupied = registry.unstartedCount() - replacedOperations.size();
-        List<Turn> evicted = new ArrayList<>(0);
-        Set<Turn> protectedOperations = null;
-        for (Turn turn : turns) {
-            int limit = turn.priority == Priority.CRITICAL
+        List<OperationTask> evicted = new ArrayList<>(0);
+        Set<OperationTask> protectedOperations = null;
+        for (OperationTask task : tasks) {
+            int limit = task.priority == Priority.CRITICAL
                     ? registry.rules.capacity()
                     : registry.rules.capacity() - registry.rules.reservedForCritical();
             if (occupied < limit) {
@@ -40,27 +40,27 @@ record QueueCapacity(OperationRegistry registry, DependencyResolver dependents) 
                 continue;
             }
             if (!registry.rules.evictsLowerPriority()) {
-                return turn;
+                return task;
             }
             if (protectedOperations == null) {
-                protectedOperations = collectPrerequisites(turns);
+                protectedOperations = collectPrerequisites(tasks);
                 protectedOperations.addAll(replacedOperations);
             }
-            Turn victim = findVictim(turn, protectedOperations);
+            OperationTask victim = findVictim(task, protectedOperations);
             if (victim == null) {
-                return turn;
+                return task;
             }
             protectedOperations.add(victim);
             evicted.add(victim);
         }
-        for (Turn victim : evicted) {
+        for (OperationTask victim : evicted) {
             registry.drop(victim, new Completion(OperationOutcome.EVICTED, evicted(victim), now));
             dependents.onFinished(victim, new Completion(OperationOutcome.EVICTED, null, now));
         }
         return null;
     }
 
-    private OperationRejectedException evicted(Turn victim) {
+    private OperationRejectedException evicted(OperationTask victim) {
         String message =
                 "The operation " + victim + " was evicted from the full queue of " + registry.rules.executorName()
                         + " by an operation with a higher priority. Its body never ran."
@@ -72,21 +72,21 @@ record QueueCapacity(OperationRegistry registry, DependencyResolver dependents) 
      * Returns the direct and indirect dependencies of the given operations. A dependency inherits the priority of its
      * dependents, and is never evicted in their favor.
      */
-    Set<Turn> collectPrerequisites(List<? extends Turn> turns) {
-        Set<Turn> prerequisites = new HashSet<>();
-        Deque<Turn> remaining = new ArrayDeque<>();
-        for (Turn turn : turns) {
-            for (Dependency dependency : turn.operation.dependencies()) {
-                Turn other = registry.find(dependency.id());
+    Set<OperationTask> collectPrerequisites(List<? extends OperationTask> tasks) {
+        Set<OperationTask> prerequisites = new HashSet<>();
+        Deque<OperationTask> remaining = new ArrayDeque<>();
+        for (OperationTask task : tasks) {
+            for (Dependency dependency : task.operation.dependencies()) {
+                OperationTask other = registry.find(dependency.id());
                 if (other != null) {
                     remaining.add(other);
                 }
             }
         }
         while (!remaining.isEmpty()) {
-            Turn turn = remaining.poll();
-            if (prerequisites.add(turn)) {
-                remaining.addAll(turn.prerequisites);
+            OperationTask task = remaining.poll();
+            if (prerequisites.add(task)) {
+                remaining.addAll(task.prerequisites);
             }
         }
         return prerequisites;
@@ -94,9 +94,9 @@ record QueueCapacity(OperationRegistry registry, DependencyResolver dependents) 
 
     /** Returns the operation to evict for a higher-priority one, or null if there is none. */
     @Nullable
-    Turn findVictim(Turn turn, Set<Turn> protectedOperations) {
-        for (Turn victim : registry.evictable) {
-            if (victim.priority.compareTo(turn.priority) <= 0) {
+    OperationTask findVictim(OperationTask task, Set<OperationTask> protectedOperations) {
+        for (OperationTask victim : registry.evictable) {
+            if (victim.priority.compareTo(task.priority) <= 0) {
                 return null;
             }
             if (!protectedOperations.contains(victim)) {

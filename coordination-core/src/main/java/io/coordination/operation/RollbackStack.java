@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rollbacks of one operation ({@link Turn}), run in reverse order of completion. Tracks which rollback is running,
+ * The rollbacks of one operation, run in reverse order of completion. Tracks which rollback is running,
  * and how each has ended.
  */
 final class RollbackStack {
@@ -19,7 +19,7 @@ final class RollbackStack {
      * that it did not succeed.
      */
     record Compensation(
-            Turn turn, BodyOutcome body, @Nullable Object result) {}
+            OperationTask task, BodyOutcome body, @Nullable Object result) {}
 
     /** The operations to roll back, in order of completion. */
     List<Compensation> compensations = List.of();
@@ -47,16 +47,16 @@ final class RollbackStack {
         return current != null;
     }
 
-    Step.Undo attempt(Turn owner, Reason reason, @Nullable Throwable cause) {
+    Step.Undo attempt(OperationTask owner, Reason reason, @Nullable Throwable cause) {
         Compensation compensation = Objects.requireNonNull(current);
-        Turn turn = compensation.turn();
-        Reason effectiveReason = turn == owner ? reason : Reason.OUTER_FAILED;
+        OperationTask task = compensation.task();
+        Reason effectiveReason = task == owner ? reason : Reason.OUTER_FAILED;
         attempt++;
         lastAttempt = new Step.Undo(
-                turn,
+                task,
                 new RollbackContext(
-                        turn.id,
-                        turn.operation.name(),
+                        task.id,
+                        task.operation.name(),
                         effectiveReason,
                         compensation.body(),
                         cause,
@@ -75,17 +75,17 @@ final class RollbackStack {
     }
 
     void end(@Nullable Throwable thrown, long now) {
-        OperationInterceptor.Factory interceptor = turn().operation.interceptor();
-        if (interceptor == null ? turn().operation.rollback() != null : interceptor.hasRollback()) {
+        OperationInterceptor.Factory interceptor = task().operation.interceptor();
+        if (interceptor == null ? task().operation.rollback() != null : interceptor.hasRollback()) {
             // For an intercepted operation, the journal retries the rollback and decides whether that is allowed
             boolean mayRetry = thrown != null && !isDurable();
-            reports = Turn.addTo(
+            reports = OperationTask.addTo(
                     reports, createReport(runCount, isStopped, thrown, mayRetry ? createRetryOperation() : null, now));
         }
     }
 
     void forceEnd(Throwable failure, long now) {
-        reports = Turn.addTo(reports, createReport(runCount, true, failure, null, now));
+        reports = OperationTask.addTo(reports, createReport(runCount, true, failure, null, now));
     }
 
     RollbackReport interimReport(long now) {
@@ -94,10 +94,10 @@ final class RollbackStack {
 
     private RollbackReport createReport(
             int attempts, boolean timedOut, @Nullable Throwable failure, @Nullable Operation<?> retry, long now) {
-        Turn turn = turn();
+        OperationTask task = task();
         return new RollbackReport(
-                turn.id,
-                turn.operation.name(),
+                task.id,
+                task.operation.name(),
                 attempts,
                 Duration.ofNanos(now - startedAt),
                 timedOut,
@@ -108,15 +108,15 @@ final class RollbackStack {
     }
 
     private boolean isDurable() {
-        return turn().operation.interceptor() != null;
+        return task().operation.interceptor() != null;
     }
 
     @SuppressWarnings("try") // the scope is not referenced, only closed
     private Operation<?> createRetryOperation() {
-        Turn turn = turn();
-        Rollback rollback = Objects.requireNonNull(turn.operation.rollback());
+        OperationTask task = task();
+        Rollback rollback = Objects.requireNonNull(task.operation.rollback());
         RollbackContext context = Objects.requireNonNull(lastAttempt).context();
-        OperationSurroundings.Surrounding surrounding = turn.surrounding;
+        OperationSurroundings.Surrounding surrounding = task.surrounding;
         Operation<Boolean> retry = Operation.of("repeated-rollback", operationContext -> {
                     try (OperationSurroundings.Scope scope = surrounding.enter()) {
                         rollback.undo(
@@ -125,7 +125,7 @@ final class RollbackStack {
                     return true;
                 })
                 .withTimeout(options().rollbackTimeout());
-        for (Turn enclosing = turn; enclosing != null; enclosing = enclosing.outer) {
+        for (OperationTask enclosing = task; enclosing != null; enclosing = enclosing.outer) {
             String key = enclosing.operation.key();
             LockSet lock = enclosing.operation.lock();
             retry = key != null && retry.key() == null ? retry.withKey(key) : retry;
@@ -146,11 +146,11 @@ final class RollbackStack {
         return isStopped ? Alarm.NEVER : deadline;
     }
 
-    private Turn turn() {
-        return Objects.requireNonNull(current).turn();
+    private OperationTask task() {
+        return Objects.requireNonNull(current).task();
     }
 
     private OperationOptions options() {
-        return turn().options;
+        return task().options;
     }
 }

@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason why an operation ({@link Turn}) is skipped.
+ * The reason why an operation is skipped.
  *
  * @param skippedDependency the dependency that was skipped before this operation; null if the operation depends
  *     directly on {@code cause}
  * @param cause the id of the operation that did not succeed
  */
-record SkipCause(Turn turn, @Nullable SkipCause skippedDependency, String cause, Completion ending) {
+record SkipCause(OperationTask task, @Nullable SkipCause skippedDependency, String cause, Completion ending) {
 
     private static final int MAX_PATH_LENGTH = 32;
 
@@ -24,7 +24,7 @@ record SkipCause(Turn turn, @Nullable SkipCause skippedDependency, String cause,
         for (SkipCause current = this;
                 current != null && path.size() < MAX_PATH_LENGTH;
                 current = current.skippedDependency) {
-            path.add(current.turn.id);
+            path.add(current.task.id);
         }
         path.add(cause);
         return new DependencyFailedException(path, ending.outcome(), ending.failure());

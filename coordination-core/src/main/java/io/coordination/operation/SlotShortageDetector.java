@@ -20,10 +20,10 @@ final class SlotShortageDetector {
     /**
      * Returns whether to report the shortage now. Must be called at the end of each step.
      *
-     * @param nextOperation the next operation, whose key is free and whose dependencies are met, but which has no slot; null if
-     *     there is none
+     * @param nextOperation the next operation, whose key is free and whose dependencies are met, but which has no slot;
+     *     null if there is none
      */
-    boolean shouldReport(@Nullable Turn nextOperation, long now) {
+    boolean shouldReport(@Nullable OperationTask nextOperation, long now) {
         if (isReported) {
             return false;
         }

@@ -12,7 +12,7 @@ sealed interface Step {
     record Pause(long until, boolean endsEarly) implements Step {}
 
     /** Run the rollback of the current operation or of one of its nested operations. */
-    record Undo(Turn target, RollbackContext context) implements Step {}
+    record Undo(OperationTask target, RollbackContext context) implements Step {}
 
     record AwaitNested() implements Step {}
 

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The effects of one step (a state transition of an operation's {@link Turn}), which are collected under the executor's
+ * The effects of one step (a state transition of an operation), which are collected under the executor's
  * lock and applied after it is released. User code runs on other threads, so applying the effects never waits for it.
  */
 final class StepEffects implements LifecycleEffects {
@@ -54,23 +54,23 @@ final class StepEffects implements LifecycleEffects {
     }
 
     @Override
-    public void onStarted(Turn turn, Moment now) {
-        Duration waited = OperationReports.waitTimeOf(turn, now);
-        targets.observers.add(observer -> observer.started(turn.id, turn.operation.name(), turn.priority, waited));
-        log.debug("{} is starting after waiting {}", turn, waited);
-        OperationCall<?> call = (OperationCall<?>) turn;
+    public void onStarted(OperationTask task, Moment now) {
+        Duration waited = OperationReports.waitTimeOf(task, now);
+        targets.observers.add(observer -> observer.started(task.id, task.operation.name(), task.priority, waited));
+        log.debug("{} is starting after waiting {}", task, waited);
+        OperationCall<?> call = (OperationCall<?>) task;
         call.signalGranted();
-        if (turn.hasSlot && !turn.boundToThread) {
-            callsToStart = Turn.addTo(callsToStart, call);
+        if (task.hasSlot && !task.boundToThread) {
+            callsToStart = OperationTask.addTo(callsToStart, call);
         }
     }
 
     @Override
-    public void notifyCaller(Turn turn, Completion completion, @Nullable Object result) {
-        effects = Turn.addTo(
+    public void notifyCaller(OperationTask task, Completion completion, @Nullable Object result) {
+        effects = OperationTask.addTo(
                 effects,
                 () -> completeStages(
-                        ((OperationCall<?>) turn).completeResult(completion.outcome(), result, completion.failure())));
+                        ((OperationCall<?>) task).completeResult(completion.outcome(), result, completion.failure())));
         targets.signalProgress.run();
     }
 
@@ -83,62 +83,62 @@ final class StepEffects implements LifecycleEffects {
             return;
         }
         if (isOnTimer || future.hasStages()) {
-            callbacks = Turn.addTo(callbacks, future::propagateResult);
+            callbacks = OperationTask.addTo(callbacks, future::propagateResult);
         } else {
             future.propagateResult();
         }
     }
 
     @Override
-    public void stop(Turn turn, Throwable reason) {
-        OperationCall<?> call = (OperationCall<?>) turn;
+    public void stop(OperationTask task, Throwable reason) {
+        OperationCall<?> call = (OperationCall<?>) task;
         call.cancellation = reason;
         if (call.options.interrupt()) {
             interrupt(call.runningBody);
         }
         for (Runnable action : call.takeCancelActions()) {
-            callbacks = Turn.addTo(callbacks, () -> runCancelAction(turn, action));
+            callbacks = OperationTask.addTo(callbacks, () -> runCancelAction(task, action));
         }
     }
 
-    private static void runCancelAction(Turn turn, Runnable action) {
+    private static void runCancelAction(OperationTask task, Runnable action) {
         try {
             action.run();
         } catch (RuntimeException | Error failure) {
-            log.warn("An onCancel action of {} failed", turn, failure);
+            log.warn("An onCancel action of {} failed", task, failure);
         }
     }
 
     @Override
-    public void stopRollback(Turn turn) {
-        interrupt(((OperationCall<?>) turn).runningRollback);
+    public void stopRollback(OperationTask task) {
+        interrupt(((OperationCall<?>) task).runningRollback);
     }
 
     private void interrupt(@Nullable RunningBody runningBody) {
         if (runningBody != null) {
-            effects = Turn.addTo(effects, runningBody::interrupt);
+            effects = OperationTask.addTo(effects, runningBody::interrupt);
         }
     }
 
     @Override
-    public void onAbandoned(Turn turn, Moment now) {
-        OperationCall<?> call = (OperationCall<?>) turn;
+    public void onAbandoned(OperationTask task, Moment now) {
+        OperationCall<?> call = (OperationCall<?>) task;
         OperationStatus status = call.status(now);
-        RollbackReport rollback = turn.requireRun().reportRunningRollback(now.nanos());
+        RollbackReport rollback = task.requireRun().reportRunningRollback(now.nanos());
         RunningBody runningBody = rollback == null ? call.runningBody : call.runningRollback;
         Throwable stack = runningBody == null ? null : runningBody.stack();
         log.warn(
                 "{} {} ({}) is still running although it was cancelled {} ago; {}."
                         + " Its execution slot is handled according to onAbandoned={}. Make it respond to {}.",
                 rollback == null ? "The operation" : "The rollback of",
-                turn.id,
+                task.id,
                 call.name(),
-                turn.options.cancelGrace(),
+                task.options.cancelGrace(),
                 stack == null
                         ? "its method has returned, but the returned stage has not completed, or work"
                                 + " that it started has not finished"
                         : "it is running on the thread " + call.thread,
-                turn.options.onAbandoned(),
+                task.options.onAbandoned(),
                 rollback == null ? "interrupts, or OperationContext.onCancel" : "interrupts",
                 stack);
         targets.observers.add(observer -> observer.abandoned(status));
@@ -149,23 +149,23 @@ final class StepEffects implements LifecycleEffects {
     }
 
     @Override
-    public void onAwaitingTransaction(Turn turn) {
-        log.debug("{} is waiting for the transaction of its caller", turn);
-        if (turn.caller != null) {
-            turn.caller.markAwaitingTransaction(turn);
+    public void onAwaitingTransaction(OperationTask task) {
+        log.debug("{} is waiting for the transaction of its caller", task);
+        if (task.caller != null) {
+            task.caller.markAwaitingTransaction(task);
         }
         targets.signalProgress.run();
     }
 
     @Override
-    public void onSettled(Turn turn, OperationReport report) {
+    public void onSettled(OperationTask task, OperationReport report) {
         log.debug(
-                turn.run == null ? "{} ended as {} before it started" : "{} has finished: {}", turn, report.outcome());
-        OperationCall<?> call = (OperationCall<?>) turn;
-        Object result = turn.run == null ? null : turn.run.result;
+                task.run == null ? "{} ended as {} before it started" : "{} has finished: {}", task, report.outcome());
+        OperationCall<?> call = (OperationCall<?>) task;
+        Object result = task.run == null ? null : task.run.result;
         // Notify the caller again: the thread responsible may not have done so yet, and the result must complete before
         // the report
-        effects = Turn.addTo(effects, () -> {
+        effects = OperationTask.addTo(effects, () -> {
             completeStages(call.completeResult(report.outcome(), result, report.failure()));
             completeStages(call.complete(report));
         });
@@ -189,7 +189,7 @@ final class StepEffects implements LifecycleEffects {
     @Override
     public void onStalled(Duration since, Moment now) {
         List<OperationStatus> running = targets.lifecycle.runningOperations().stream()
-                .map(turn -> ((OperationCall<?>) turn).status(now))
+                .map(task -> ((OperationCall<?>) task).status(now))
                 .toList();
         log.warn(
                 "No progress in {} for {} although {} operations are queued. Running: {}",
@@ -202,7 +202,7 @@ final class StepEffects implements LifecycleEffects {
 
     @Override
     public void onSlotShortage() {
-        TurnRules rules = targets.lifecycle.scheduler.registry.rules;
+        SchedulingRules rules = targets.lifecycle.scheduler.registry.rules;
         log.warn(
                 "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at"
                         + " a time, even if their keys differ. If operations may run concurrently, raise"
@@ -220,7 +220,7 @@ final class StepEffects implements LifecycleEffects {
     }
 
     void completeShutdown(CompletableFuture<@Nullable Void> shutdownFuture) {
-        callbacks = Turn.addTo(callbacks, () -> shutdownFuture.complete(null));
+        callbacks = OperationTask.addTo(callbacks, () -> shutdownFuture.complete(null));
     }
 
     /**

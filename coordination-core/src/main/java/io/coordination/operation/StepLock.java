@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock of an executor. Steps (state transitions of the {@link OperationLifecycle}) run under the lock, one at a time, and
- * their effects run after it is released.
+ * The lock of an executor. Steps (state transitions of the {@link OperationLifecycle}) run under the lock, one at a
+ * time, and their effects run after it is released.
  */
 final class StepLock {
 

@@ -43,7 +43,7 @@ final class UntrackedWaitDetector {
         }
         operations.stream()
                 .limit(Math.max(0, MAX_WATCHED - submitted.size()))
-                .forEach(other -> submitted = Turn.addTo(submitted, other));
+                .forEach(other -> submitted = OperationTask.addTo(submitted, other));
         nextCheckAt = Math.min(nextCheckAt, computeNextCheck(now));
         return nextCheckAt;
     }

@@ -3,8 +3,8 @@ package io.coordination.operation;
 /** The reason why an operation's thread is waiting. */
 sealed interface Wait {
 
-    /** A wait for another operation, represented by its {@link Turn}, to end. */
-    record OnTurn(Turn turn) implements Wait {}
+    /** A wait for another operation to end. */
+    record OnOperation(OperationTask task) implements Wait {}
 
     record OnKey(String key) implements Wait {}
 }

@@ -10,43 +10,43 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graph of waits between operations, each represented by a {@link Turn}. Every operation that is reachable from a
- * wait must finish before that wait can end. If the search reaches the waiting operation itself, that operation is
- * deadlocked. If it reaches a queued operation, the queued operation can borrow the execution slot of the waiting one.
+ * The graph of waits between operations. Every operation that is reachable from a wait must finish before that wait can
+ * end. If the search reaches the waiting operation itself, that operation is deadlocked. If it reaches a queued
+ * operation, the queued operation can borrow the execution slot of the waiting one.
  */
 final class WaitGraph {
 
-    private final TurnQueue queue;
-    private final Turn blocked;
-    private final Map<Turn, Turn> predecessors = new HashMap<>();
-    private final Deque<Turn> pending = new ArrayDeque<>();
+    private final OperationQueue queue;
+    private final OperationTask blocked;
+    private final Map<OperationTask, OperationTask> predecessors = new HashMap<>();
+    private final Deque<OperationTask> pending = new ArrayDeque<>();
 
-    WaitGraph(TurnQueue queue, Turn blocked) {
+    WaitGraph(OperationQueue queue, OperationTask blocked) {
         this.queue = queue;
         this.blocked = blocked;
     }
 
     WaitResolution search(Wait wait) {
         visit(findAwaitedOperation(wait), blocked);
-        Turn borrower = null;
+        OperationTask borrower = null;
         while (!pending.isEmpty()) {
-            Turn turn = pending.pop();
-            if (turn == blocked) {
+            OperationTask task = pending.pop();
+            if (task == blocked) {
                 return new WaitResolution.Deadlock(path());
             }
-            switch (turn.state) {
-                case WAITING -> turn.prerequisites.forEach(prerequisite -> visit(prerequisite, turn));
+            switch (task.state) {
+                case WAITING -> task.prerequisites.forEach(prerequisite -> visit(prerequisite, task));
                 case QUEUED -> {
-                    Turn holder = findKeyHolder(turn);
+                    OperationTask holder = findKeyHolder(task);
                     if (holder != null) {
-                        visit(holder, turn);
+                        visit(holder, task);
                     } else if (borrower == null) {
-                        borrower = turn;
+                        borrower = task;
                     }
                 }
                 case STARTED -> {
-                    turn.waits.forEach(next -> visit(findAwaitedOperation(next), turn));
-                    visit(turn.caller == null ? null : turn.caller.awaitedOperation, turn);
+                    task.waits.forEach(next -> visit(findAwaitedOperation(next), task));
+                    visit(task.caller == null ? null : task.caller.awaitedOperation, task);
                 }
                 case FINISHED -> {}
             }
@@ -55,22 +55,24 @@ final class WaitGraph {
     }
 
     /** Returns the operation that must first release the key of a queued operation, or null if there is none. */
-    private @Nullable Turn findKeyHolder(Turn queued) {
-        Turn holder = queued.key == null ? null : queue.holder(queued.key);
+    private @Nullable OperationTask findKeyHolder(OperationTask queued) {
+        OperationTask holder = queued.key == null ? null : queue.holder(queued.key);
         if (queued.key == null || holder != blocked.root) {
             return holder;
         }
-        Turn sibling = blocked.findConcurrentWithKey(queued.key);
+        OperationTask sibling = blocked.findConcurrentWithKey(queued.key);
         return sibling != null && !queued.boundToThread && sibling.isAwaitingTransactionOf(blocked) ? null : sibling;
     }
 
-    private @Nullable Turn findAwaitedOperation(Wait wait) {
-        return wait instanceof Wait.OnTurn onTurn ? onTurn.turn() : queue.holder(((Wait.OnKey) wait).key());
+    private @Nullable OperationTask findAwaitedOperation(Wait wait) {
+        return wait instanceof Wait.OnOperation onOperation
+                ? onOperation.task()
+                : queue.holder(((Wait.OnKey) wait).key());
     }
 
-    private void visit(@Nullable Turn target, Turn predecessor) {
+    private void visit(@Nullable OperationTask target, OperationTask predecessor) {
         if (target != null
-                && target.state != Turn.State.FINISHED
+                && target.state != OperationTask.State.FINISHED
                 && predecessors.putIfAbsent(target, predecessor) == null) {
             pending.push(target);
         }
@@ -79,7 +81,7 @@ final class WaitGraph {
     private List<String> path() {
         List<String> path = new ArrayList<>();
         path.add(blocked.id);
-        for (Turn current = predecessors.get(blocked);
+        for (OperationTask current = predecessors.get(blocked);
                 current != null && current != blocked;
                 current = predecessors.get(current)) {
             path.add(current.id);

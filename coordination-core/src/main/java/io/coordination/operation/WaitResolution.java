@@ -5,8 +5,8 @@ import java.util.List;
 /** The ways to resolve a wait by an operation that occupies an execution slot. */
 sealed interface WaitResolution {
 
-    /** Lend the execution slot to the queued operation that the given {@link Turn} represents. */
-    record Lend(Turn turn) implements WaitResolution {}
+    /** Lend the execution slot to the given queued operation. */
+    record Lend(OperationTask task) implements WaitResolution {}
 
     record Await() implements WaitResolution {}
 

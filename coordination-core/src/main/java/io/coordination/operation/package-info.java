@@ -3,7 +3,7 @@
  *
  * <p>An application submits an {@link io.coordination.operation.Operation} to an
  * {@link io.coordination.operation.AtomicOperationExecutor}. All decisions are made by state machines without threads
- * or clocks: {@code TurnScheduler} selects the next operation, and {@code OperationRun} determines its outcome.
+ * or clocks: {@code OperationScheduler} selects the next operation, and {@code OperationRun} determines its outcome.
  * {@code Lifecycle} connects them.
  */
 @NullMarked

@@ -10,8 +10,8 @@ public final class BriefSpin {
     private BriefSpin() {}
 
     /**
-     * {@return the last result of {@code condition}} Polls until it is true or a few microseconds have passed; on a single
-     * processor, it polls only once.
+     * {@return the last result of {@code condition}} Polls until it is true or a few microseconds have passed; on a
+     * single processor, it polls only once.
      */
     public static boolean until(BooleanSupplier condition) {
         for (int i = 0; i < MAX_SPINS; i++) {

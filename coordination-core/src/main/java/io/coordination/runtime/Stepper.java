@@ -28,8 +28,8 @@ public final class Stepper {
      * Creates a stepper.
      *
      * @param sharedScheduler a scheduler that uses the time scale of {@code time}, or null to create one
-     * @param afterStep runs at the end of each step; performs the work that is due, and returns the time at which it must
-     *     be called again
+     * @param afterStep runs at the end of each step; performs the work that is due, and returns the time at which it
+     *     must be called again
      */
     public Stepper(TimeSource time, @Nullable Scheduler sharedScheduler, LongUnaryOperator afterStep) {
         this.time = time;

@@ -220,8 +220,8 @@ final class SharedState<S, E> {
     }
 
     /**
-     * Returns the change that an instance has begun, or null if there is none. The {@link #marker} row applies until the
-     * state changes.
+     * Returns the change that an instance has begun, or null if there is none. The {@link #marker} row applies until
+     * the state changes.
      */
     private @Nullable Pending pending() {
         return lastKnownState.pending() == null

@@ -151,14 +151,14 @@ class VectorClockTests {
 
     @Test
     void malformedBytesAreRejected() {
-        assertRejected("it ends too early");
-        assertRejected("it ends too early", 1, 1, 'a', 0x80);
+        assertRejected("it is truncated");
+        assertRejected("it is truncated", 1, 1, 'a', 0x80);
         assertRejected("cannot fit into the 2 bytes", 1, 1, 'a');
         assertRejected("cannot fit into the 3 bytes", 2, 1, 'a', 1);
         assertRejected("cannot fit into the 0 bytes", 0xFF, 0xFF, 0xFF, 0xFF, 7);
         assertRejected("is above", 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1);
         assertRejected("is above", 1, 1, 'a', 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1);
-        assertRejected("1 bytes are left over", 1, 1, 'a', 1, 1);
+        assertRejected("it has trailing bytes: 1", 1, 1, 'a', 1, 1);
         assertRejected("not sorted", 2, 1, 'b', 1, 1, 'a', 1);
         assertRejected("not sorted", 2, 1, 'a', 1, 1, 'a', 1);
         assertRejected("no events", 1, 1, 'a', 0);

@@ -140,13 +140,13 @@ class PeerWireTests {
         assertThat(decodingError(Arrays.copyOf(bytes, length)))
                 .contains(envelope.from().toString())
                 .contains("byte " + length)
-                .contains("ends too early");
+                .contains("is truncated");
     }
 
     @Test
     void trailingBytesAreRejected() {
         byte[] bytes = PeerWire.encode(WireSamples.named("ask, first")).bytes();
-        assertThat(decodingError(Arrays.copyOf(bytes, bytes.length + 1))).contains("1 bytes are left over");
+        assertThat(decodingError(Arrays.copyOf(bytes, bytes.length + 1))).contains("it has trailing bytes: 1");
     }
 
     @Test

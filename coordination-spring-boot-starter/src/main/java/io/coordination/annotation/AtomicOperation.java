@@ -24,32 +24,26 @@ import org.springframework.core.annotation.AliasFor;
  * }</pre>
  *
  * <p>Operations are scheduled by the {@link io.coordination.operation.AtomicOperationExecutor} of the application,
- * within this
- * JVM.
- * If the method also has {@link WithLock}, the operation acquires the lease when it starts and holds it until it
- * has finished, including any rollback. Losing the lease cancels the operation.
+ * within this JVM. If the method also has {@link WithLock}, the operation acquires the lease when it starts and holds
+ * it until it has finished, including any rollback. Losing the lease cancels the operation.
  *
  * <p>Return types: a method that returns a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or
  * {@code Flux} keeps its execution slot until the result completes; other methods keep it until they return. Each
- * subscription to a {@code Mono} or
- * {@code Flux} is a separate operation that waits without blocking; other methods wait and run on the calling thread.
- * Canceling the future or subscription cancels the operation. Inside the method, the operation is available from {@link
- * io.coordination.operation.AtomicOperationExecutor#current()}, or, for a {@code Mono} or {@code Flux}, under the key
- * {@code
- * OperationContext.class} in the Reactor context. A suspending Kotlin function or a {@code Flow} waits without blocking
- * a thread, and the operation follows
- * its coroutine across threads.
+ * subscription to a {@code Mono} or {@code Flux} is a separate operation that waits without blocking; other methods
+ * wait and run on the calling thread. Canceling the future or subscription cancels the operation. Inside the method,
+ * the operation is available from {@link io.coordination.operation.AtomicOperationExecutor#current()}, or, for a
+ * {@code Mono} or {@code Flux}, under the key {@code OperationContext.class} in the Reactor context. A suspending
+ * Kotlin function or a {@code Flow} waits without blocking a thread, and the operation follows its coroutine across
+ * threads.
  *
  * <p>A call from within another operation shares the execution slot of the outer operation. If the nested operation
- * succeeds and
- * the outer operation later fails, both are rolled back.
+ * succeeds and the outer operation later fails, both are rolled back.
  *
  * <p>An exception thrown by the method reaches the caller after the rollback. {@link
  * io.coordination.operation.OperationTimeoutException}, {@link io.coordination.operation.OperationCancelledException},
- * {@link
- * io.coordination.operation.OperationRejectedException} and {@link io.coordination.operation.DependencyFailedException}
- * indicate that the operation did not complete or did not start. A method that runs on the calling thread and ignores
- * the interrupt caused by a timeout delays its caller.
+ * {@link io.coordination.operation.OperationRejectedException} and {@link
+ * io.coordination.operation.DependencyFailedException} indicate that the operation did not complete or did not start. A
+ * method that runs on the calling thread and ignores the interrupt caused by a timeout delays its caller.
  *
  * <p>Advice order: the same as for {@link WithLock}. A transaction declared on the same method completes before success
  * is reported or dependent operations start. The rollback method runs after that transaction, in a separate transaction

@@ -26,16 +26,14 @@ import org.springframework.core.annotation.AliasFor;
  * use {@link #oncePerApplication()}.
  *
  * <p>Every instance receives every message, unless the listener runs once per application. Calls go through the bean's
- * proxy, so {@code @Transactional} and {@link WithLock} work. The
- * bean is looked up for each message, so a lazy bean is created when the first message arrives.
+ * proxy, so {@code @Transactional} and {@link WithLock} work. The bean is looked up for each message, so a lazy bean is
+ * created when the first message arrives.
  *
  * <p>An invalid declaration (a private or static method, unsupported parameters, a return value, a malformed duration,
  * a duplicate listener name) fails application startup.
  *
  * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}. String attributes support {@code ${...}}
- * property placeholders.
- * {@code
- * coordination.messages.topics.<topic>} takes precedence over the attributes.
+ * property placeholders. {@code coordination.messages.topics.<topic>} takes precedence over the attributes.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

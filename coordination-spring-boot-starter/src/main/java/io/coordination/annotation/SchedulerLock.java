@@ -9,8 +9,7 @@ import org.springframework.core.annotation.AliasFor;
 
 /**
  * Runs a scheduled method once per tick (a point in its schedule), on one of the instances. The store records the last
- * tick, and runs never
- * overlap.
+ * tick, and runs never overlap.
  *
  * <pre>{@code
  * @Scheduled(cron = "0 0 * * * *")

@@ -26,20 +26,17 @@ import org.springframework.core.annotation.AliasFor;
  * thrown by the method takes precedence and carries the loss as a suppressed exception.
  *
  * <p>Several locks: repeat the annotation, or let the key be a collection or an array, such as <code>{#from,
- * #to}</code>. The call acquires all locks or
- * none, as {@link io.coordination.lock.LockSet} describes, and its lease covers all of them. An overriding method that
- * declares its own annotations does not inherit any others.
+ * #to}</code>. The call acquires all locks or none, as {@link io.coordination.lock.LockSet} describes, and its lease
+ * covers all of them. An overriding method that declares its own annotations does not inherit any others.
  *
- * <p>Return types: the lock is held until a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or {@code
- * Flux} completes or is canceled; for other types, it is held until the method returns. {@code Mono} and {@code Flux}
- * acquire the lock on each subscription, without blocking; other methods block the calling thread while they wait. An
- * R2DBC transaction is
- * checked before its commit. Other reactive transactions inside the lock are not; {@link OnLost#INTERRUPT} cancels
- * them.
+ * <p>Return types: the lock is held until a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or
+ * {@code Flux} completes or is canceled; for other types, it is held until the method returns. {@code Mono} and
+ * {@code Flux} acquire the lock on each subscription, without blocking; other methods block the calling thread while
+ * they wait. An R2DBC transaction is checked before its commit. Other reactive transactions inside the lock are not;
+ * {@link OnLost#INTERRUPT} cancels them.
  *
  * <p>Kotlin: a suspending function, and each collection of a {@code Flow}, waits without blocking a thread, and holds
- * the lock until it completes. The lease
- * follows the coroutine across threads.
+ * the lock until it completes. The lease follows the coroutine across threads.
  *
  * <p>Advice order: the lock is acquired before a transaction declared on the same method begins, and released after it
  * completes. It is acquired inside {@code @Async}, and separately for each attempt of {@code @Retryable}. The arguments
@@ -52,8 +49,7 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}. String attributes support {@code ${...}}
  * property placeholders. Attributes that are not set default to the {@code coordination.locks} properties;
- * {@code coordination.locks.names.<name>}
- * takes precedence over both.
+ * {@code coordination.locks.names.<name>} takes precedence over both.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -26,8 +26,8 @@ public final class JdbcDurableStore implements AutoCloseable {
      * Creates the store without opening a connection.
      *
      * @param cluster the name of the cluster; instances of other clusters do not see its messages
-     * @param transactionManager supplies the transaction manager for listeners that run once per application; it must use the
-     *     outbox's data source
+     * @param transactionManager supplies the transaction manager for listeners that run once per application; it must
+     *     use the outbox's data source
      */
     public JdbcDurableStore(
             JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactionManager) {

@@ -21,8 +21,8 @@ final class HazelcastLocks implements Locks {
     private final List<HazelcastInstance> instances = new ArrayList<>();
 
     /**
-     * Prepended to each name, so that the last instance owns {@link LockComparison#LOCK_NAME} and the first instance must make a
-     * remote call.
+     * Prepended to each name, so that the last instance owns {@link LockComparison#LOCK_NAME} and the first instance
+     * must make a remote call.
      */
     private final String namePrefix;
 

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The parts and stores to measure. The environment variables {@code PARTS} and {@code STORES} list them; the default is all. */
+/**
+ * The parts and stores to measure. The environment variables {@code PARTS} and {@code STORES} list them; the default is
+ * all.
+ */
 public final class Selection {
 
     private final Set<Part> parts;

@@ -6,7 +6,10 @@ import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.context.ApplicationEventPublisher;
 
-/** The user who requests an action through Actuator. All audit events are published here, on the thread that runs the action. */
+/**
+ * The user who requests an action through Actuator. All audit events are published here, on the thread that runs the
+ * action.
+ */
 public record Operator(String name) implements SecurityContext {
 
     public static Operator of(SecurityContext security) {

@@ -6,8 +6,8 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
- * Lets an operator retire a listener of a durable topic, which deletes its backlog. Any instance can do so. Each retirement is
- * logged and published as an audit event of type {@code LISTENER_RETIRED}.
+ * Lets an operator retire a listener of a durable topic, which deletes its backlog. Any instance can do so. Each
+ * retirement is logged and published as an audit event of type {@code LISTENER_RETIRED}.
  */
 @Endpoint(id = "retirelistener", defaultAccess = Access.NONE)
 public final class RetireListenerEndpoint {

@@ -20,7 +20,9 @@ final class HibernateCompatibility {
 
     private HibernateCompatibility() {}
 
-    /** Returns the entities in the order of the ids, with null for a missing row. Does not read the second-level cache. */
+    /**
+     * Returns the entities in the order of the ids, with null for a missing row. Does not read the second-level cache.
+     */
     @SuppressWarnings("removal") // The deprecated method is called only on Hibernate 6
     static List<?> load(SessionImplementor session, Class<?> type, List<?> ids) {
         return IS_HIBERNATE_6

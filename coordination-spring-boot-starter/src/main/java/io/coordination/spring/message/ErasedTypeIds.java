@@ -17,7 +17,8 @@ import tools.jackson.databind.ser.SerializerFactory;
 /**
  * Applies {@link ErasedTypes} to Jackson 3.
  *
- * <p>This replaces the lookup of serializers, because a {@code ValueSerializerModifier} does not see classes with {@code @JsonSerialize}.
+ * <p>This replaces the lookup of serializers, because a {@code ValueSerializerModifier} does not see classes with
+ * {@code @JsonSerialize}.
  */
 final class ErasedTypeIds extends SerializationContexts {
 

@@ -125,7 +125,7 @@ final class AnnotatedMethods implements JobFinder {
         return job == null ? null : job.describe(method);
     }
 
-    /** The result is reliable, because the methods of all beans are parsed before Spring schedules any of them. */
+    /** Returns whether any job was found. All beans are parsed before Spring schedules the first method. */
     @Override
     public boolean expectsJobs() {
         return jobFound;
@@ -194,7 +194,7 @@ final class AnnotatedMethods implements JobFinder {
         try {
             return search.get();
         } catch (AnnotationConfigurationException conflict) {
-            problems.add("the annotation contradicts itself: " + conflict.getMessage());
+            problems.add("the annotation has conflicting attributes: " + conflict.getMessage());
             return null;
         }
     }

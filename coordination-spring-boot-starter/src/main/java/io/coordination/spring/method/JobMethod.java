@@ -162,7 +162,8 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
     }
 
     /**
-     * Returns a call that reports the completion of {@code inner}, which must already be wrapped by {@link #withTickClaim}.
+     * Returns a call that reports the completion of {@code inner}, which must already be wrapped by
+     * {@link #withTickClaim}.
      */
     MethodCall withCompletionReporting(MethodCall inner) {
         return invocation -> {

@@ -6,8 +6,8 @@ import io.coordination.lock.LockStatus;
 import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Resource;
 import io.coordination.spring.actuate.LockHistory;
+import io.coordination.spring.page.Snapshot.Caller;
 import io.coordination.spring.page.Snapshot.Lock;
-import io.coordination.spring.page.Snapshot.Party;
 import io.coordination.spring.page.Snapshot.Permits;
 import java.time.Duration;
 import java.util.Comparator;
@@ -81,9 +81,9 @@ record LockReader(
     private Lock read(LockStatus lock, boolean includeDetails) {
         Resource resource = lock.resource();
         List<Acquisition> acquisitions = locks.acquisitions(resource, MAX_PARTIES);
-        Party holder = acquisitions.stream()
+        Caller holder = acquisitions.stream()
                 .filter(Acquisition::holds)
-                .map(acquisition -> party(acquisition, includeDetails ? acquisition.thread() : null))
+                .map(acquisition -> caller(acquisition, includeDetails ? acquisition.thread() : null))
                 .findFirst()
                 .orElse(null);
         return new Lock(
@@ -96,16 +96,16 @@ record LockReader(
                 acquisitions.stream()
                         .filter(acquisition -> !acquisition.holds())
                         .limit(lock.waiting())
-                        .map(acquisition -> party(acquisition, null))
+                        .map(acquisition -> caller(acquisition, null))
                         .toList(),
                 includeDetails ? formerHolders(resource) : List.of());
     }
 
-    private Party party(Acquisition acquisition, @Nullable Thread inspectedThread) {
+    private Caller caller(Acquisition acquisition, @Nullable Thread inspectedThread) {
         Thread thread = acquisition.thread();
         StackTraceElement[] frames =
                 inspectedThread == null ? new StackTraceElement[0] : inspectedThread.getStackTrace();
-        return new Party(
+        return new Caller(
                 node,
                 acquisition.holder().thread(),
                 thread == null ? 0 : thread.getId(),

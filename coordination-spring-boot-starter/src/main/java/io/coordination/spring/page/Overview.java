@@ -2,8 +2,8 @@ package io.coordination.spring.page;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.spring.actuate.Diagnosis;
+import io.coordination.spring.page.Snapshot.DeadLetterRow;
 import io.coordination.spring.page.Snapshot.Event;
-import io.coordination.spring.page.Snapshot.Letter;
 import io.coordination.spring.page.Snapshot.Link;
 import io.coordination.spring.page.Snapshot.Problem;
 import java.util.Collection;
@@ -39,7 +39,7 @@ record Overview(
         List<Snapshot.Leader> leaders,
         List<Snapshot.Operation> operations,
         List<Snapshot.State> states,
-        List<Letter> deadLetters,
+        List<DeadLetterRow> deadLetters,
         List<Event> timeline,
         List<MergedEvent> events,
         ActivitySection.Charts charts,

@@ -34,7 +34,7 @@ record Snapshot(
         List<Leader> leaders,
         List<Operation> operations,
         List<State> states,
-        List<Letter> deadLetters,
+        List<DeadLetterRow> deadLetters,
         List<Event> timeline,
         List<Problem> problems,
         @Nullable Long recovered,
@@ -85,11 +85,11 @@ record Snapshot(
     record Lock(
             String name,
             String key,
-            @Nullable Party holder,
+            @Nullable Caller holder,
             @Nullable String token,
             @Nullable String heldBy,
             int waiting,
-            List<Party> waiters,
+            List<Caller> waiters,
             List<String> history) {
         String id() {
             return name + "\n" + key;
@@ -102,7 +102,7 @@ record Snapshot(
      * @param threadId 0 if no thread is blocked on its behalf
      * @param method the innermost application method on the stack
      */
-    record Party(
+    record Caller(
             String node,
             String thread,
             long threadId,
@@ -144,7 +144,7 @@ record Snapshot(
 
     record State(String node, String name, String state, long version) {}
 
-    record Letter(String node, String subscriber, String topic, String message, String failure) {}
+    record DeadLetterRow(String node, String subscriber, String topic, String message, String failure) {}
 
     record Event(String node, long millis, String text) {}
 
@@ -172,8 +172,7 @@ record Snapshot(
             return of(
                     section + " " + node,
                     node + " cannot read " + subject + ".",
-                    "Check the " + source + ". Until it answers, the page shows the last values that " + node
-                            + " has read.",
+                    "Check the " + source + ". Until it responds, the page shows the last values read by " + node + ".",
                     Map.of("Failure", failure, "Last read", Objects.toString(readAt, "never")));
         }
     }

@@ -17,7 +17,7 @@ import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.LockTotals;
 import io.coordination.spring.page.Snapshot.Action;
-import io.coordination.spring.page.Snapshot.Letter;
+import io.coordination.spring.page.Snapshot.DeadLetterRow;
 import io.coordination.spring.page.Snapshot.Link;
 import io.coordination.spring.page.Snapshot.Problem;
 import io.coordination.state.AtomicStateManager;
@@ -85,7 +85,7 @@ record SnapshotReader(
                         .toList(),
                 deadLetters.stream()
                         .skip(Math.max(0, deadLetters.size() - maxRows))
-                        .map(deadLetter -> new Letter(
+                        .map(deadLetter -> new DeadLetterRow(
                                 node,
                                 deadLetter.subscriber(),
                                 deadLetter.topic(),

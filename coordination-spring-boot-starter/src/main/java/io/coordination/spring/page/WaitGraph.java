@@ -2,8 +2,8 @@ package io.coordination.spring.page;
 
 import io.coordination.lock.Resource;
 import io.coordination.spring.page.Snapshot.Action;
+import io.coordination.spring.page.Snapshot.Caller;
 import io.coordination.spring.page.Snapshot.Lock;
-import io.coordination.spring.page.Snapshot.Party;
 import io.coordination.spring.page.Snapshot.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,7 +80,7 @@ final class WaitGraph {
     private static long heldOrWaitedMillis(Lock lock) {
         return lock.holder() != null
                 ? lock.holder().millis()
-                : lock.waiters().stream().mapToLong(Party::millis).max().orElse(0);
+                : lock.waiters().stream().mapToLong(Caller::millis).max().orElse(0);
     }
 
     /**
@@ -118,7 +118,7 @@ final class WaitGraph {
                         heldOrWaitedMillis(lock),
                         lock.waiting(),
                         lock.waiters().stream()
-                                .sorted(Comparator.comparingLong(Party::millis).reversed())
+                                .sorted(Comparator.comparingLong(Caller::millis).reversed())
                                 .limit(MAX_WAITERS)
                                 .map(WaitGraph::label)
                                 .toList(),
@@ -180,7 +180,7 @@ final class WaitGraph {
     }
 
     private Problem slowHolderProblem(Lock lock) {
-        Party holder = lock.holder();
+        Caller holder = lock.holder();
         String waiting =
                 ". " + lock.waiting() + (lock.waiting() == 1 ? " caller is waiting." : " callers are waiting.");
         if (holder == null) {
@@ -204,14 +204,14 @@ final class WaitGraph {
                 releaseHint(holder));
     }
 
-    private static String releaseHint(Party holder) {
+    private static String releaseHint(Caller holder) {
         return "To release it, restart " + holder.node() + ", or "
                 + PageText.endpointHint("lockrelease", holder.node());
     }
 
     private Map<String, String> details(Lock lock) {
         Map<String, String> details = new LinkedHashMap<>();
-        Party holder = lock.holder();
+        Caller holder = lock.holder();
         details.put("Key", settings.display(lock.key()));
         details.put("Fencing token", Objects.toString(lock.token(), ""));
         if (holder != null) {
@@ -241,7 +241,7 @@ final class WaitGraph {
         return settings.display(Resource.of(lock.name(), lock.key()));
     }
 
-    private static String label(Party party) {
-        return party.node() + " (" + party.thread() + ")";
+    private static String label(Caller caller) {
+        return caller.node() + " (" + caller.thread() + ")";
     }
 }

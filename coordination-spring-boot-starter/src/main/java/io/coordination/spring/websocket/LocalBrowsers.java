@@ -8,8 +8,7 @@ import org.springframework.messaging.support.MessageBuilder;
 
 /**
  * Sends a frame only to the browsers of this instance, even if the broker spans instances. Use it in code that every
- * instance runs, such
- * as a {@code @CausalListener}. Each browser then gets the frame once, from its own instance.
+ * instance runs, such as a {@code @CausalListener}. Each browser then gets the frame once, from its own instance.
  *
  * <pre>{@code
  * template.convertAndSend("/topic/sales", order, LocalBrowsers.ONLY);

@@ -98,7 +98,7 @@ class AnnotationValidatorTests {
                 "Settings.numbered(long): name = \"#p0\" contains an expression",
                 "Settings.blank(): A lock name must have at least one visible character",
                 "Settings.control(): A lock name must not contain control characters",
-                "Settings.twoNames(): the annotation contradicts itself");
+                "Settings.twoNames(): the annotation has conflicting attributes");
     }
 
     @Test

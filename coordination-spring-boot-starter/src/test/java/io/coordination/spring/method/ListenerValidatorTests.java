@@ -43,7 +43,7 @@ class ListenerValidatorTests {
                 "Settings.many(String): attempts: attempts must be at least 1, but was 0",
                 "Settings.many(String): timeout = \"soon\" is not a duration",
                 "Settings.noTime(String): timeout: timeout must be positive",
-                "Settings.twoTopics(String): the annotation contradicts itself",
+                "Settings.twoTopics(String): the annotation has conflicting attributes",
                 "Settings.once(String): exactlyOnce needs a database to record handled messages");
     }
 

@@ -34,7 +34,7 @@ class OperationValidatorTests {
                 "Settings.placeholder(): deadline = \"${no.such.deadline}\"",
                 "Settings.namePlaceholder(): name = \"${no.such.name}\"",
                 "Settings.blank(): The name of an operation must not be blank",
-                "Settings.twoNames(): the annotation contradicts itself",
+                "Settings.twoNames(): the annotation has conflicting attributes",
                 "Settings.noLimit(): cancelGrace = \"none\" is not a duration",
                 "Settings.retriedFlux(): retries: a Flux or Flow cannot be retried",
                 "Settings.joinedFlux(): whenDuplicate: a Flux or Flow cannot be joined");

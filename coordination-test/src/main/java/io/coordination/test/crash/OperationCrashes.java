@@ -21,9 +21,8 @@ import org.junit.jupiter.api.function.Executable;
  * }</pre>
  *
  * <p>After the crash, the operation commits no transaction, begins no durable step and runs no durable rollback. Its
- * thread gets an exception, so
- * {@code catch} and {@code finally} blocks still run. A crashed operation that is not undone by the end of the test is
- * deleted from the journal.
+ * thread gets an exception, so {@code catch} and {@code finally} blocks still run. A crashed operation that is not
+ * undone by the end of the test is deleted from the journal.
  *
  * <p>Call this class from one thread at a time. The operation may run on any thread.
  */

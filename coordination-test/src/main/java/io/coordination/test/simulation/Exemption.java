@@ -16,13 +16,13 @@ enum Exemption {
     },
 
     /**
-     * Wall clocks differ by more than the configured limit, and a voter without a data directory has lost its floors
-     * (the lower bounds for its fencing tokens).
+     * Wall clocks differ by more than the configured limit, and a voter without a data directory has lost the lower
+     * bounds for its fencing tokens.
      */
     WALL_CLOCKS(false, true) {
         @Override
         boolean isApplicable(OccurredFaults faults) {
-            return faults.wallClocksTooFarApart && faults.floorsLost;
+            return faults.wallClocksTooFarApart && faults.tokenBoundsLost;
         }
     },
 
@@ -67,7 +67,7 @@ enum Exemption {
     static final class OccurredFaults {
         boolean rateBeyondOnePercent;
         boolean wallClocksTooFarApart;
-        boolean floorsLost;
+        boolean tokenBoundsLost;
         boolean clockSetBackAndStopped;
         boolean duplicateVoterProcess;
         boolean coldStartAllowed;

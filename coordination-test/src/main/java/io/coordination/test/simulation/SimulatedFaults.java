@@ -95,7 +95,7 @@ final class SimulatedFaults {
         if (settings.dataDirectories() && random.nextInt(4) == 0) {
             checker.count("data directories lost");
             nodes.disk(node).erase();
-            checker.occurredFaults.floorsLost = true;
+            checker.occurredFaults.tokenBoundsLost = true;
         }
     }
 
@@ -129,7 +129,7 @@ final class SimulatedFaults {
         if (process == null || !process.machine.isRunning()) {
             return;
         }
-        if (suspended && process.machine.wasSetBack(RECENT_WINDOW_NANOS) && !tryAllowBothClockFaults()) {
+        if (suspended && process.machine.wasSetBack(RECENT_WINDOW_NANOS) && !tryRecordBothClockFaults()) {
             return;
         }
         long durationNanos =
@@ -170,13 +170,13 @@ final class SimulatedFaults {
     private void stepWallClock(@Nullable SimulatedProcess process) {
         boolean isClockStopped = process != null
                 && (!process.machine.isRunning() || process.machine.wasClockStopped(RECENT_WINDOW_NANOS));
-        if (process != null && (!isClockStopped || tryAllowBothClockFaults())) {
+        if (process != null && (!isClockStopped || tryRecordBothClockFaults())) {
             checker.count("clock steps");
             process.machine.setWallOffset(nodes.randomWallClockOffset());
         }
     }
 
-    private boolean tryAllowBothClockFaults() {
+    private boolean tryRecordBothClockFaults() {
         boolean injected = settings.isInjected(Exemption.BOTH_CLOCKS_LIE);
         checker.occurredFaults.clockSetBackAndStopped |= injected;
         return injected;

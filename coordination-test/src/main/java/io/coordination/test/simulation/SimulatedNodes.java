@@ -166,7 +166,7 @@ final class SimulatedNodes {
     }
 
     void kill(SimulatedProcess process) {
-        checker.occurredFaults.floorsLost |= !settings.dataDirectories();
+        checker.occurredFaults.tokenBoundsLost |= !settings.dataDirectories();
         process.machine.kill();
         process.leaseStore.close();
         checker.onDied(process);

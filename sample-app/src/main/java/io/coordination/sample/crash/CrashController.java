@@ -24,7 +24,9 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves the crash button. The purchase goes to another instance, so that the instance that serves the page survives. */
+/**
+ * Serves the crash button. The purchase goes to another instance, so that the instance that serves the page survives.
+ */
 @RestController
 @RequestMapping("/api/demo/crash")
 class CrashController {
@@ -56,7 +58,9 @@ class CrashController {
                 otherInstance(), crashSwitch.refusalReason(request).orElse(null));
     }
 
-    /** Responds with 502 if the other instance does not respond. If it refuses the purchase, its response is forwarded. */
+    /**
+     * Responds with 502 if the other instance does not respond. If it refuses the purchase, its response is forwarded.
+     */
     @PostMapping
     ResponseEntity<?> buyAndCrash(
             @RequestParam long seat, @RequestParam @NotBlank @Size(max = 60) String buyer, HttpServletRequest request) {

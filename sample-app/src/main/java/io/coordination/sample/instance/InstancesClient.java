@@ -15,7 +15,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An HTTP client for the instances, including this one. An unreachable instance delays the result by at most the timeout. */
+/**
+ * An HTTP client for the instances, including this one. An unreachable instance delays the result by at most the
+ * timeout.
+ */
 @Component
 public class InstancesClient implements DisposableBean {
 

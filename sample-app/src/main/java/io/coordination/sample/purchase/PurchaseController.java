@@ -54,7 +54,10 @@ class PurchaseController {
      */
     record Timeline(@Nullable OrderState state, boolean finished, List<Timelines.Entry> entries) {}
 
-    /** A client that got no response may retry with the same key, on any instance. The Location header links to the timeline. */
+    /**
+     * A client that got no response may retry with the same key, on any instance. The Location header links to the
+     * timeline.
+     */
     @PostMapping("/api/seats/{id}/purchase")
     Receipt buy(
             @PathVariable long id,

@@ -18,7 +18,10 @@ class TimelineCleanup {
         this.timelines = timelines;
     }
 
-    /** Needs no fencing token: a former leader that is still running deletes only rows that its successor would delete too. */
+    /**
+     * Needs no fencing token: a former leader that is still running deletes only rows that its successor would delete
+     * too.
+     */
     @Scheduled(fixedDelay = 5_000)
     @LeaderOnly(GROUP)
     void expire() {

@@ -12,8 +12,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /**
- * Records the events of each purchase request for the page. They are in the database, because one instance may begin a purchase and
- * another one undo it. Recovery does not read them.
+ * Records the events of each purchase request for the page. They are in the database, because one instance may begin a
+ * purchase and another one undo it. Recovery does not read them.
  */
 @Repository
 class Timelines {

@@ -20,8 +20,8 @@ public class GrantStress {
         LockOptions options = LockOptions.defaults();
         Holder holder = new Holder(ticket.owner(), "stress");
         Waiter waiter = new Waiter(Resource.named("seat"), options, holder, ticket, now);
-        Tenure tenure = new Tenure(ticket, options.lease(), 1, now);
-        return new Grant(waiter, tenure, now);
+        StoreLease storeLease = new StoreLease(ticket, options.lease(), 1, now);
+        return new Grant(waiter, storeLease, now);
     }
 
     @JCStressTest

@@ -206,7 +206,7 @@ class LinkSecurityTests {
         cluster.advance(2_000);
 
         assertThat(a.discovery.channel().counts().opened()).as("an impostor").isEqualTo(opened);
-        assertThat(impostor.members().get(0).problem()).containsAnyOf("TLS handshake has failed", "secret");
+        assertThat(impostor.members().get(0).problem()).containsAnyOf("TLS handshake failed", "secret");
     }
 
     @Test

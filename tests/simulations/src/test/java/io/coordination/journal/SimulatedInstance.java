@@ -16,7 +16,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A process that runs the production executor and durable operations, with {@link VirtualTimeScheduler} as its threads. */
+/**
+ * A process that runs the production executor and durable operations, with {@link VirtualTimeScheduler} as its threads.
+ */
 final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroundings.Surrounding {
 
     /** Makes the production code wait in virtual time. Must be installed while a {@link JournalWalk} runs. */

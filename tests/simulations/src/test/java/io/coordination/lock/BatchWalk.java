@@ -272,8 +272,8 @@ final class BatchWalk {
                 Grant grant = locks.get(call.resource).held();
                 require(
                         grant == null
-                                || !grant.tenure.ticket.equals(call.ticket)
-                                || grant.tenure.isRenewedAfter(justBefore(renewed.countsFrom())),
+                                || !grant.storeLease.ticket.equals(call.ticket)
+                                || grant.storeLease.isRenewedAfter(justBefore(renewed.countsFrom())),
                         "a successful renewal does not count");
             } else if (response instanceof AcquireAnswer.Granted) {
                 count(isLate ? "late grants" : "grants");
@@ -358,7 +358,7 @@ final class BatchWalk {
             Resource seat = grant.waiter.resource;
             for (Instance instance : instances) {
                 Grant other = instance.held.get(seat);
-                require(other == null || other.hasEnded() || other.tenure.isExpired(now()), "two holders");
+                require(other == null || other.hasEnded() || other.storeLease.isExpired(now()), "two holders");
             }
             Long last = lastTokens.put(seat, grant.token().value());
             require(last == null || last < grant.token().value(), "a token does not increase");

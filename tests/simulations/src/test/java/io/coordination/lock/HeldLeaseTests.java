@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Scripted tests for a held lease: its deadline, renewal and maximum hold. A {@link Tenure} tracks a lease that the
+ * Scripted tests for a held lease: its deadline, renewal and maximum hold. A {@link StoreLease} tracks a lease that the
  * store has granted to this instance.
  */
 class HeldLeaseTests extends ScriptedLockTestSupport {
@@ -197,11 +197,11 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
     void renewalsAreJitteredAroundOneThirdOfLease() {
         Set<Long> delays = new HashSet<>();
         for (int i = 0; i < 100; i++) {
-            Tenure tenure = createTenure(1_700_000_000_000_000L + i, false);
-            delays.add(tenure.renewalDue() - now().nanos());
+            StoreLease storeLease = createStoreLease(1_700_000_000_000_000L + i, false);
+            delays.add(storeLease.renewalDue() - now().nanos());
             Moment later = later(Duration.ofSeconds(10));
-            tenure.onRenewed(new RenewAnswer.Renewed(later, false), later);
-            delays.add(tenure.renewalDue() - later.nanos());
+            storeLease.onRenewed(new RenewAnswer.Renewed(later, false), later);
+            delays.add(storeLease.renewalDue() - later.nanos());
         }
         assertThat(delays)
                 .hasSizeGreaterThan(50)
@@ -211,10 +211,10 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
 
     @Test
     void handoverStopsAfterOtherInstancesWaited20Millis() {
-        Tenure tenure = createTenure(1, true);
+        StoreLease storeLease = createStoreLease(1, true);
         Waiter next = lock.acquire(OPTIONS, HOLDER, now());
-        assertThat(tenure.canHandOverTo(next, later(Duration.ofMillis(19)))).isTrue();
-        assertThat(tenure.canHandOverTo(next, later(Duration.ofMillis(20)))).isFalse();
+        assertThat(storeLease.canHandOverTo(next, later(Duration.ofMillis(19)))).isTrue();
+        assertThat(storeLease.canHandOverTo(next, later(Duration.ofMillis(20)))).isFalse();
     }
 
     @Test
@@ -229,11 +229,11 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
                 .isFalse();
     }
 
-    private Tenure createTenure(long micros, boolean othersMayWait) {
+    private StoreLease createStoreLease(long micros, boolean othersMayWait) {
         Ticket ticket = new Ticket(micros, HOLDER.process());
-        Tenure tenure = new Tenure(ticket, LEASE, 1, now());
-        tenure.recordContention(othersMayWait, now());
-        return tenure;
+        StoreLease storeLease = new StoreLease(ticket, LEASE, 1, now());
+        storeLease.recordContention(othersMayWait, now());
+        return storeLease;
     }
 
     private Moment later(Duration delay) {
@@ -241,7 +241,7 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
     }
 
     private static LeaseRequest request(Grant grant, Moment now) {
-        return new LeaseRequest(grant.waiter.resource, grant.tenure.ticket, LEASE, HOLDER, now);
+        return new LeaseRequest(grant.waiter.resource, grant.storeLease.ticket, LEASE, HOLDER, now);
     }
 
     private static Waiter unknownWaiter(Grant grant, Moment now) {

@@ -87,26 +87,26 @@ class LockWalkTests {
                 new Mutation(
                         "the lease is measured from the receipt of the grant",
                         OVERLAP_VIOLATION,
-                        Mutant.of(Tenure.class, "granted.countsFrom()", "now")),
+                        Mutant.of(StoreLease.class, "granted.countsFrom()", "now")),
                 new Mutation(
                         "a renewal that arrives after the deadline revives the lease",
                         ".*was revived.*",
-                        Mutant.of(ResourceLock.class, "grant.tenure.isExpired(now)", "false")),
+                        Mutant.of(ResourceLock.class, "grant.storeLease.isExpired(now)", "false")),
                 new Mutation(
                         "the holder uses the lock beyond its lease duration",
                         OVERLAP_VIOLATION,
                         Mutant.of(
-                                Tenure.class,
+                                StoreLease.class,
                                 "now.nanosSince(leaseStart) >= usableNanos()",
                                 "now.nanos() > deadline() + lease.toNanos() / 2")),
                 new Mutation(
                         "a hand-over keeps the token",
                         ".*does not rise",
-                        Mutant.of(Tenure.class, "(tokenBase, handOver)", "(tokenBase, 0)")),
+                        Mutant.of(StoreLease.class, "(tokenBase, handOver)", "(tokenBase, 0)")),
                 new Mutation(
                         "the last waiter is served first",
                         ".*serves a later waiter.*",
-                        Mutant.of(ResourceLock.class, "remove(), tenure", "removeLast(), tenure")),
+                        Mutant.of(ResourceLock.class, "remove(), storeLease", "removeLast(), storeLease")),
                 new Mutation(
                         "a wait may exceed its timeout",
                         ".*beyond the end.*",

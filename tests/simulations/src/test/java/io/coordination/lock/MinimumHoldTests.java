@@ -214,7 +214,7 @@ class MinimumHoldTests extends MinimumHoldFixture {
         LockOptions twoPermits = WITH_MINIMUM_HOLD.withPermits(2);
         for (Lease lease : List.of(acquire(twoPermits), acquire(twoPermits))) {
             lease.close();
-            store.release(lease.resource(), ((LeaseHandle) lease).grant().tenure.ticket, answer -> {});
+            store.release(lease.resource(), ((LeaseHandle) lease).grant().storeLease.ticket, answer -> {});
         }
 
         assertThat(local.acquireAsync(JOB, twoPermits)).isCompleted();

@@ -49,7 +49,7 @@ class MinimumHoldWithVotersTests {
         new Mutation(
                         "voters keep any hold",
                         "\\[seconds].*",
-                        Mutant.of(HoldLimit.class, "? grant.tenure.lease", "? LockOptions.LONGEST"))
+                        Mutant.of(HoldLimit.class, "? grant.storeLease.lease", "? LockOptions.LONGEST"))
                 .assertDetectedWithin(1, seed -> longHoldLastsWhileHolderIsAlive());
     }
 

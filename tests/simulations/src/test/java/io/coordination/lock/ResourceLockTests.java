@@ -152,7 +152,7 @@ class ResourceLockTests extends ScriptedLockTestSupport {
             grant = takeSingle(Effect.DeliverGrant.class).grant();
             handOvers++;
         }
-        assertThat(handOvers).isEqualTo(Tenure.MAX_CONTENDED_HAND_OVERS);
+        assertThat(handOvers).isEqualTo(StoreLease.MAX_CONTENDED_HAND_OVERS);
     }
 
     @Test

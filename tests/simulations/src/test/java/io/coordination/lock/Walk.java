@@ -249,7 +249,7 @@ final class Walk {
         }
 
         boolean isHolding() {
-            return held != null && !held.hasEnded() && !held.tenure.isExpired(now());
+            return held != null && !held.hasEnded() && !held.storeLease.isExpired(now());
         }
 
         void requestLock() {

@@ -62,7 +62,7 @@ class QueueAdmissionTests {
         assertRejected(loggingOperation("c"), Reason.QUEUE_FULL);
         assertThatThrownBy(() -> executor.submit(loggingOperation("c")))
                 .hasMessageContaining(
-                        "is full: it holds 3 operations, with 1 of its places reserved for critical operations.");
+                        "is full: it holds 3 operations, with 1 of that capacity reserved for critical operations.");
         OperationHandle<?> critical =
                 executor.submit(loggingOperation("critical").withPriority(Priority.CRITICAL));
         assertRejected(loggingOperation("more critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests which time limit ends an operation, and how. See {@link UnresponsiveBodiesTests} for bodies that ignore a timeout.
+ * Tests which time limit ends an operation, and how. See {@link UnresponsiveBodiesTests} for bodies that ignore a
+ * timeout.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TimeoutTests {

@@ -9,17 +9,14 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The invariants that every {@link TurnWalk} (a randomized simulation of the operation executor) must satisfy, checked
- * from outside the state machines.
- */
+/** The invariants that every {@link OperationWalk} must satisfy, checked from outside the state machines. */
 final class WalkInvariants {
 
-    private final TurnWalk walk;
+    private final OperationWalk walk;
     private final Map<WalkOperation, WalkOperation> rollbackTargets = new HashMap<>();
     private final Map<WalkOperation, Boolean> ownRollbackFinished = new HashMap<>();
 
-    WalkInvariants(TurnWalk walk) {
+    WalkInvariants(OperationWalk walk) {
         this.walk = walk;
     }
 
@@ -62,7 +59,7 @@ final class WalkInvariants {
                 nonCriticalSlots <= walk.rules.nonCriticalSlots(),
                 "the slot for critical operations was taken by a non-critical operation");
         for (WalkOperation operation : walk.operations) {
-            if (operation.state == Turn.State.WAITING
+            if (operation.state == OperationTask.State.WAITING
                     && operation.outer == null
                     && walk.scheduler.registry.find(operation.id) == operation) {
                 checkWaiting(operation);
@@ -119,9 +116,9 @@ final class WalkInvariants {
     }
 
     void checkGrant(WalkOperation granted) {
-        for (Turn turn : walk.scheduler.registry.listUnstarted()) {
-            WalkOperation other = (WalkOperation) turn;
-            boolean isReady = other.state == Turn.State.QUEUED
+        for (OperationTask task : walk.scheduler.registry.listUnstarted()) {
+            WalkOperation other = (WalkOperation) task;
+            boolean isReady = other.state == OperationTask.State.QUEUED
                     && (other.key == null || walk.scheduler.registry.queue.holder(other.key) == null);
             if (isReady) {
                 require(mayComeBefore(granted, other), "%s came before %s", granted, other);
@@ -145,13 +142,13 @@ final class WalkInvariants {
     }
 
     void checkNoSlotIsIdle() {
-        for (Turn turn : walk.scheduler.registry.listUnstarted()) {
-            if (turn.state == Turn.State.QUEUED
-                    && (turn.key == null || walk.scheduler.registry.queue.holder(turn.key) == null)
+        for (OperationTask task : walk.scheduler.registry.listUnstarted()) {
+            if (task.state == OperationTask.State.QUEUED
+                    && (task.key == null || walk.scheduler.registry.queue.holder(task.key) == null)
                     && countOccupiedSlots(false) < walk.rules.concurrency()
-                    && (turn.priority == Priority.CRITICAL
+                    && (task.priority == Priority.CRITICAL
                             || countOccupiedSlots(true) < walk.rules.nonCriticalSlots())) {
-                require(false, "a slot is free and %s is ready, but has not started", turn);
+                require(false, "a slot is free and %s is ready, but has not started", task);
             }
         }
     }
@@ -316,7 +313,7 @@ final class WalkInvariants {
                         && operation.isPending()
                         && operation.notificationCount == 0);
         long nonCriticalCount = walk.scheduler.registry.listUnstarted().stream()
-                .filter(turn -> ((WalkOperation) turn).requestedPriority != Priority.CRITICAL)
+                .filter(task -> ((WalkOperation) task).requestedPriority != Priority.CRITICAL)
                 .count();
         require(
                 !hasNonCritical || nonCriticalCount <= walk.rules.capacity() - walk.rules.reservedForCritical(),

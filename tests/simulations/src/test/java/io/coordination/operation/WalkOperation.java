@@ -7,10 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation in a {@link TurnWalk} (a randomized simulation of the executor). It adds the simulated execution and the
- * externally observed state to the scheduling state in {@link Turn}.
+ * An operation in an {@link OperationWalk}. It adds the simulated execution and the externally observed state to the
+ * scheduling state in {@link OperationTask}.
  */
-final class WalkOperation extends Turn {
+final class WalkOperation extends OperationTask {
 
     /** One of the actions that a body performs in sequence. */
     sealed interface Action {

@@ -25,7 +25,9 @@ final class EnvelopeTable {
 
     static final int IDENTITY = 0;
 
-    /** The number of renamings. {@link #FIRST_FIXED_COUNT} is the number of those that leave the first voter unchanged. */
+    /**
+     * The number of renamings. {@link #FIRST_FIXED_COUNT} is the number of those that leave the first voter unchanged.
+     */
     static final int RENAMING_COUNT = RENAMINGS.length;
 
     static final int FIRST_FIXED_COUNT = 2;

@@ -9,13 +9,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explores, tick by tick, every state that three voters and two requesters can reach within {@link ExplorationBounds}, and
- * searches for two simultaneous holders and for a token that does not increase. Messages arrive in any order, at any
- * time, any number of times, or never.
+ * Explores, tick by tick, every state that three voters and two requesters can reach within {@link ExplorationBounds},
+ * and searches for two simultaneous holders and for a token that does not increase. Messages arrive in any order, at
+ * any time, any number of times, or never.
  *
  * <p>A row represents a set of cluster states. If two rows have the same requester states, one is omitted if every
- * state reachable from it is also reachable from the other; see {@link ClusterStates#covers}. Rows that differ only in the
- * names of the voters are merged too.
+ * state reachable from it is also reachable from the other; see {@link ClusterStates#covers}. Rows that differ only in
+ * the names of the voters are merged too.
  */
 final class Explorer {
 

@@ -14,7 +14,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Clients that buy tickets. After a failure, and sometimes after a success, a client repeats its order on the next instance. */
+/**
+ * Clients that buy tickets. After a failure, and sometimes after a success, a client repeats its order on the next
+ * instance.
+ */
 final class Buyers implements AutoCloseable {
 
     /**

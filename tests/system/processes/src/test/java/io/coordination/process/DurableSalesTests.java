@@ -11,7 +11,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three processes sell tickets against a payment service, while they are killed, paused and cut off from the database. */
+/**
+ * Three processes sell tickets against a payment service, while they are killed, paused and cut off from the database.
+ */
 @EnabledOnOs(OS.LINUX)
 class DurableSalesTests {
 

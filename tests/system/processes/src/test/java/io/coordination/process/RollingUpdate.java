@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces three instances of a release with the current build and back again, one at a time and under load.
  *
- * <p>Arguments: the folder of the released jars; the stores and {@linkplain LinkType link types} to test, or none for all;
- * and properties for the instances of the current build, such as {@code --coordination.store=local} to confirm that the
- * checks detect violations.
+ * <p>Arguments: the folder of the released jars; the stores and {@linkplain LinkType link types} to test, or none for
+ * all; and properties for the instances of the current build, such as {@code --coordination.store=local} to confirm
+ * that the checks detect violations.
  */
 final class RollingUpdate {
 

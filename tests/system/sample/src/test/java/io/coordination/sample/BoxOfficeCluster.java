@@ -31,7 +31,9 @@ public final class BoxOfficeCluster implements ApplicationContextInitializer<Con
     private static final List<String> STORE_PROPERTIES =
             List.of("spring.datasource.url", "spring.datasource.username", "spring.data.redis.port");
 
-    /** A JVM pause affects all three instances. It must neither expire a lease nor make an instance look unreachable. */
+    /**
+     * A JVM pause affects all three instances. It must neither expire a lease nor make an instance look unreachable.
+     */
     private static final Map<String, String> EXTENDED_TIMEOUTS =
             Map.of("coordination.peers.grant", "5s", "box-office.timeout", "30s");
 

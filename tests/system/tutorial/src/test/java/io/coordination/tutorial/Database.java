@@ -34,7 +34,8 @@ final class Database implements AutoCloseable {
     }
 
     /**
-     * Pauses inserts of orders until {@link #resumeOrderInserts()} is called. The shop must already have created its tables.
+     * Pauses inserts of orders until {@link #resumeOrderInserts()} is called. The shop must already have created its
+     * tables.
      */
     void pauseOrderInserts() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:shop", "shop", "shop");

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.test.context.TestPropertySource;
 
 /**
- * A browser test. A parameter of type {@link BoxOfficePage} receives the freshly loaded page. Any browser error or warning fails
- * the test.
+ * A browser test. A parameter of type {@link BoxOfficePage} receives the freshly loaded page. Any browser error or
+ * warning fails the test.
  *
  * <p>These tests share a separate application, because other tests hold locks that would appear on the page.
  */

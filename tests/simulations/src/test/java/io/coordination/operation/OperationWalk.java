@@ -19,11 +19,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A random walk: a seeded, randomized history of operations (each represented by a {@link Turn}) in virtual time. The
- * walk simulates callers, bodies, rollbacks, transactions and the timer. The production {@link OperationLifecycle}
- * makes all other decisions, and the walk executes its effects. A single seed determines the whole run.
+ * A random walk: a seeded, randomized history of operations in virtual time. The walk simulates callers, bodies,
+ * rollbacks, transactions and the timer. The production {@link OperationLifecycle} makes all other decisions, and the
+ * walk executes its effects. A single seed determines the whole run.
  */
-final class TurnWalk implements LifecycleEffects {
+final class OperationWalk implements LifecycleEffects {
 
     private record Event(long at, long number, Runnable action) {}
 
@@ -31,8 +31,8 @@ final class TurnWalk implements LifecycleEffects {
     private static final int STEPS = 120;
 
     final Random random;
-    final TurnRules rules;
-    final TurnScheduler scheduler;
+    final SchedulingRules rules;
+    final OperationScheduler scheduler;
     private final OperationLifecycle lifecycle;
     final List<WalkOperation> operations = new ArrayList<>();
     final Set<WalkOperation> startedOperations = new LinkedHashSet<>();
@@ -54,13 +54,13 @@ final class TurnWalk implements LifecycleEffects {
     private boolean isHealed;
     private List<WalkOperation> currentBatch = List.of();
 
-    TurnWalk(long seed, Map<String, Integer> counts, boolean isTraced) {
+    OperationWalk(long seed, Map<String, Integer> counts, boolean isTraced) {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
         this.counts = counts;
         this.trace = isTraced ? new StringBuilder() : null;
         int concurrency = 1 + random.nextInt(4);
         int capacity = 3 + random.nextInt(12);
-        this.rules = new TurnRules(
+        this.rules = new SchedulingRules(
                 "walk",
                 concurrency,
                 capacity,
@@ -69,7 +69,7 @@ final class TurnWalk implements LifecycleEffects {
                 random.nextInt(4) == 0 ? 0 : 30 * NANOS_PER_MILLI,
                 20 + random.nextInt(200),
                 2_000 * NANOS_PER_MILLI);
-        this.scheduler = new TurnScheduler(rules);
+        this.scheduler = new OperationScheduler(rules);
         this.lifecycle = new OperationLifecycle(scheduler, Duration.ofDays(1));
         this.shouldForceEnd = random.nextInt(4) == 0;
         this.invariants = new WalkInvariants(this);
@@ -310,19 +310,19 @@ final class TurnWalk implements LifecycleEffects {
     // ---------------------------------------------------------------- effects
 
     @Override
-    public void onStarted(Turn turn, Moment moment) {
-        WalkOperation operation = (WalkOperation) turn;
+    public void onStarted(OperationTask task, Moment moment) {
+        WalkOperation operation = (WalkOperation) task;
         if (operation.hasSlot) {
             invariants.checkGrant(operation);
-            count("turns");
+            count("tasks");
         }
         startedOperations.add(operation);
         pendingEffects.add(() -> begin(operation));
     }
 
     @Override
-    public void notifyCaller(Turn turn, Completion completion, @Nullable Object result) {
-        notifyCaller((WalkOperation) turn, completion.outcome());
+    public void notifyCaller(OperationTask task, Completion completion, @Nullable Object result) {
+        notifyCaller((WalkOperation) task, completion.outcome());
     }
 
     private void notifyCaller(WalkOperation operation, OperationOutcome outcome) {
@@ -334,8 +334,8 @@ final class TurnWalk implements LifecycleEffects {
     }
 
     @Override
-    public void stop(Turn turn, Throwable reason) {
-        WalkOperation operation = (WalkOperation) turn;
+    public void stop(OperationTask task, Throwable reason) {
+        WalkOperation operation = (WalkOperation) task;
         operation.isStopped = true;
         count("stopped");
         if (requireRun(operation).isBodyRunning()) {
@@ -361,8 +361,8 @@ final class TurnWalk implements LifecycleEffects {
     }
 
     @Override
-    public void stopRollback(Turn turn) {
-        WalkOperation operation = (WalkOperation) turn;
+    public void stopRollback(OperationTask task) {
+        WalkOperation operation = (WalkOperation) task;
         count("stopped rollbacks");
         invalidateNested(operation);
         if (operation.respondsToStop) {
@@ -371,16 +371,16 @@ final class TurnWalk implements LifecycleEffects {
     }
 
     @Override
-    public void onAbandoned(Turn turn, Moment moment) {
-        WalkOperation operation = (WalkOperation) turn;
+    public void onAbandoned(OperationTask task, Moment moment) {
+        WalkOperation operation = (WalkOperation) task;
         count("abandoned");
-        operation.slotReleased |= turn.hasSlot && turn.options.onAbandoned() != OnAbandoned.HOLD;
-        operation.keysReleased |= turn.hasSlot && turn.options.onAbandoned() == OnAbandoned.RELEASE_ALL;
+        operation.slotReleased |= task.hasSlot && task.options.onAbandoned() != OnAbandoned.HOLD;
+        operation.keysReleased |= task.hasSlot && task.options.onAbandoned() == OnAbandoned.RELEASE_ALL;
     }
 
     @Override
-    public void onAwaitingTransaction(Turn turn) {
-        WalkOperation operation = (WalkOperation) turn;
+    public void onAwaitingTransaction(OperationTask task) {
+        WalkOperation operation = (WalkOperation) task;
         operation.isAwaitingTransactionEnd = true;
         operation.slotReleased = true;
         log("awaits its transaction %s", operation.id);
@@ -393,8 +393,8 @@ final class TurnWalk implements LifecycleEffects {
     }
 
     @Override
-    public void onSettled(Turn turn, OperationReport report) {
-        WalkOperation operation = (WalkOperation) turn;
+    public void onSettled(OperationTask task, OperationReport report) {
+        WalkOperation operation = (WalkOperation) task;
         OperationOutcome outcome = report.outcome();
         if (operation.notificationCount == 0) {
             notifyCaller(operation, outcome);
@@ -638,7 +638,7 @@ final class TurnWalk implements LifecycleEffects {
                 if (isAwaited) {
                     outer.currentNested = nested;
                 } else {
-                    outer.removeWait(new Wait.OnTurn(nested));
+                    outer.removeWait(new Wait.OnOperation(nested));
                 }
             }
             return decision;
@@ -704,7 +704,7 @@ final class TurnWalk implements LifecycleEffects {
             return;
         }
         operation.awaitedOperation = target;
-        block(operation, new Wait.OnTurn(target), () -> await(operation, target));
+        block(operation, new Wait.OnOperation(target), () -> await(operation, target));
     }
 
     /** Lends the execution slot, waits, or fails with a deadlock. */
@@ -718,7 +718,7 @@ final class TurnWalk implements LifecycleEffects {
         }
         operation.addWait(wait);
         if (resolution instanceof WaitResolution.Lend lend) {
-            WalkOperation borrower = (WalkOperation) lend.turn();
+            WalkOperation borrower = (WalkOperation) lend.task();
             count("lent");
             borrower.isInLentSlot = true;
             operation.lentTo = borrower;

@@ -7,18 +7,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Verifies that {@link TurnWalk}, the random simulation of the executor, detects each mutation (a deliberately weakened
- * rule).
+ * Verifies that {@link OperationWalk}, the random simulation of the executor, detects each mutation (a deliberately
+ * weakened rule).
  */
-class TurnMutationTests {
+class OperationMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void mutationIsDetected(Mutation mutation) {
-        mutation.assertDetectedWithin(TurnWalkTests.SEEDS, seed -> new TurnWalk(seed, new TreeMap<>(), false).run());
+        mutation.assertDetectedWithin(
+                OperationWalkTests.SEEDS, seed -> new OperationWalk(seed, new TreeMap<>(), false).run());
     }
 
     static Stream<Mutation> mutations() {
-        return TurnMutations.all();
+        return OperationMutations.all();
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class TurnExecutorTests {
+class DefaultOperationExecutorTests {
 
     private final AtomicOperationExecutor executor = AtomicOperationExecutor.create();
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());

@@ -1,8 +1,7 @@
 package io.coordination.operation;
 
 /**
- * The configuration of {@link TurnScheduler}, which decides in which order operations (each represented by a
- * {@link Turn}) run.
+ * The configuration of {@link OperationScheduler}, which decides in which order operations run.
  *
  * @param executorName the name of the executor, used in messages
  * @param concurrency the maximum number of concurrently running operations
@@ -13,7 +12,7 @@ package io.coordination.operation;
  * @param maxRetainedIds the maximum number of retained ids of finished operations
  * @param retentionNanos how long those ids are retained
  */
-record TurnRules(
+record SchedulingRules(
         String executorName,
         int concurrency,
         int capacity,
@@ -32,7 +31,7 @@ record TurnRules(
      * Defines the queue order. The rank of an operation never changes while it waits, and the comparison never reads a
      * clock.
      */
-    int compare(Turn first, Turn second) {
+    int compare(OperationTask first, OperationTask second) {
         int byBand = Integer.compare(priorityBand(first.priority), priorityBand(second.priority));
         int byRank = byBand != 0 ? byBand : Long.compare(rank(first), rank(second));
         return byRank != 0 ? byRank : Long.compare(first.sequence, second.sequence);
@@ -43,9 +42,9 @@ record TurnRules(
         return agingNanos == 0 ? priority.level : Math.min(priority.level, Priority.HIGH.level);
     }
 
-    private long rank(Turn turn) {
-        return agingNanos == 0 || turn.priority == Priority.CRITICAL
+    private long rank(OperationTask task) {
+        return agingNanos == 0 || task.priority == Priority.CRITICAL
                 ? 0
-                : turn.submittedAt + (turn.priority.level - Priority.HIGH.level) * agingNanos;
+                : task.submittedAt + (task.priority.level - Priority.HIGH.level) * agingNanos;
     }
 }

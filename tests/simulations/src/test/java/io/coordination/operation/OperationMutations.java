@@ -5,27 +5,29 @@ import io.coordination.Mutation;
 import java.util.stream.Stream;
 
 /**
- * A mutation (a deliberately introduced defect) for each rule of the operation executor, which represents each
- * operation as a {@link Turn}.
+ * A mutation (a deliberately introduced defect) for each rule of the operation executor.
  */
-final class TurnMutations {
+final class OperationMutations {
 
-    private TurnMutations() {}
+    private OperationMutations() {}
 
     static Stream<Mutation> all() {
         return Stream.of(
                 new Mutation(
                         "the concurrency limit is exceeded by one",
                         "more operations are running than there are slots.*|the slot for critical.*",
-                        Mutant.of(TurnScheduler.class, "occupiedSlots < rules.concurrency()", "$0 + 1")
+                        Mutant.of(OperationScheduler.class, "occupiedSlots < rules.concurrency()", "$0 + 1")
                                 .and(
-                                        TurnScheduler.class,
+                                        OperationScheduler.class,
                                         "occupiedNonCriticalSlots < rules.nonCriticalSlots()",
                                         "$0 + 1")),
                 new Mutation(
                         "any operation can take the slot reserved for critical operations",
                         "the slot for critical.*",
-                        Mutant.of(TurnScheduler.class, "occupiedNonCriticalSlots < rules.nonCriticalSlots()", "true")),
+                        Mutant.of(
+                                OperationScheduler.class,
+                                "occupiedNonCriticalSlots < rules.nonCriticalSlots()",
+                                "true")),
                 new Mutation(
                         "the queue capacity is exceeded by one",
                         "the queue capacity is exceeded.*|queue capacity reserved for critical.*",
@@ -37,15 +39,15 @@ final class TurnMutations {
                 new Mutation(
                         "a priority level is worth twice the waiting time",
                         ".* came before .*",
-                        Mutant.of(TurnRules.class, ") * agingNanos", "$0 * 2")),
+                        Mutant.of(SchedulingRules.class, ") * agingNanos", "$0 * 2")),
                 new Mutation(
                         "an operation of equal priority is evicted",
                         ".*never finished|.*was evicted.*",
-                        Mutant.of(QueueCapacity.class, "victim.priority.compareTo(turn.priority) <= 0", "false")),
+                        Mutant.of(QueueCapacity.class, "victim.priority.compareTo(task.priority) <= 0", "false")),
                 new Mutation(
                         "a dependency is evicted by its dependent",
                         ".*was evicted by an operation that depends on it",
-                        Mutant.of(QueueCapacity.class, "collectPrerequisites(turns)", "new HashSet<>()")),
+                        Mutant.of(QueueCapacity.class, "collectPrerequisites(tasks)", "new HashSet<>()")),
                 new Mutation(
                         "only one free slot is granted per step",
                         "a slot is free.*|.*never finished",
@@ -53,48 +55,49 @@ final class TurnMutations {
                 new Mutation(
                         "a key is not released",
                         "k. is still held.*|.*never finished",
-                        Mutant.of(TurnScheduler.class, "releaseKeys(turn);", "")),
+                        Mutant.of(OperationScheduler.class, "releaseKeys(task);", "")),
                 new Mutation(
                         "a slot is not released",
                         "a slot is free.*|.*never finished|a slot was not released",
-                        Mutant.of(TurnScheduler.class, "if (turn.hasSlot)", "if (false)")),
+                        Mutant.of(OperationScheduler.class, "if (task.hasSlot)", "if (false)")),
                 new Mutation(
                         "the slot is released as soon as the caller is notified",
                         "more operations are running than there are slots|the slot for critical.*",
                         Mutant.of(
-                                TurnScheduler.class,
-                                "dependencyResolver.onFailure(turn, completion);",
-                                "$0 releaseSlot(turn);")),
+                                OperationScheduler.class,
+                                "dependencyResolver.onFailure(task, completion);",
+                                "$0 releaseSlot(task);")),
                 new Mutation(
                         "the key is released as soon as the caller is notified",
                         "two operations hold the key.*",
                         Mutant.of(
-                                TurnScheduler.class,
-                                "dependencyResolver.onFailure(turn, completion);",
-                                "$0 releaseKeys(turn);")),
+                                OperationScheduler.class,
+                                "dependencyResolver.onFailure(task, completion);",
+                                "$0 releaseKeys(task);")),
                 new Mutation(
                         "the key is released while the caller's transaction is open",
                         "two operations hold the key.*",
-                        Mutant.of(TurnScheduler.class, "turn.awaitsTransaction = true;", "$0 releaseKeys(turn);")),
+                        Mutant.of(OperationScheduler.class, "task.awaitsTransaction = true;", "$0 releaseKeys(task);")),
                 new Mutation(
                         "a nested operation takes a key that another operation holds",
                         "two operations hold the key.*",
-                        Mutant.of(TurnScheduler.class, "new Wait.OnKey(key)", "null")),
+                        Mutant.of(OperationScheduler.class, "new Wait.OnKey(key)", "null")),
                 new Mutation(
                         "nested operations use the outermost operation's key concurrently",
                         "two operations hold the key.*",
-                        Mutant.of(TurnScheduler.class, "outer.findConcurrentWithKey(key)", "null")),
+                        Mutant.of(OperationScheduler.class, "outer.findConcurrentWithKey(key)", "null")),
                 new Mutation(
                         "unknown dependencies and cycles are accepted",
                         "an unknown dependency was accepted|a cycle was accepted",
-                        Mutant.of(TurnScheduler.class, "String id = dependency.id();", "$0 if (true) return null;")),
+                        Mutant.of(
+                                OperationScheduler.class, "String id = dependency.id();", "$0 if (true) return null;")),
                 new Mutation(
                         "dependents are skipped even if they do not require success",
                         ".*does not require any dependency to succeed",
                         Mutant.of(
                                 DependencyResolver.class,
                                 "remainingEdges.removeIf(",
-                                "for (Turn.DependencyEdge each : edges) skip(each, turn, completion); $0")),
+                                "for (OperationTask.DependencyEdge each : edges) skip(each, task, completion); $0")),
                 new Mutation(
                         "only direct dependents of a failed operation are skipped",
                         ".* waits for .*",
@@ -105,14 +108,14 @@ final class TurnMutations {
                 new Mutation(
                         "one finished dependency is enough to start",
                         ".* began before .*|.* began although .*",
-                        Mutant.of(DependencyResolver.class, "--turn.unmetDependencies == 0", "true")),
+                        Mutant.of(DependencyResolver.class, "--task.unmetDependencies == 0", "true")),
                 new Mutation(
                         "a nested success is visible before the outer operation has finished",
                         ".* began before .*|.*did not succeed",
                         Mutant.of(
-                                TurnScheduler.class,
-                                "turn.leave(); if (tryAdopt(turn, completion))",
-                                "turn.leave(); if (false)")),
+                                OperationScheduler.class,
+                                "task.leave(); if (tryAdopt(task, completion))",
+                                "task.leave(); if (false)")),
                 new Mutation(
                         "an operation waits for itself",
                         ".*never finished",
@@ -134,7 +137,7 @@ final class TurnMutations {
                         ".+",
                         Mutant.of(
                                 OperationRun.class,
-                                "turn.hasNested(other -> !other.awaitsTransaction)",
+                                "task.hasNested(other -> !other.awaitsTransaction)",
                                 "$0 && false")),
                 new Mutation(
                         "a late success replaces the reported outcome",
@@ -190,6 +193,6 @@ final class TurnMutations {
                         Mutant.of(
                                 OperationRun.class,
                                 "return List.of(DueAction.NOTIFY_CALLER, DueAction.STOP_BODY);",
-                                "((WalkOperation) turn).earlyStep = onBodyExited(attempt, true, null, new IllegalStateException(), now); $0")));
+                                "((WalkOperation) task).earlyStep = onBodyExited(attempt, true, null, new IllegalStateException(), now); $0")));
     }
 }

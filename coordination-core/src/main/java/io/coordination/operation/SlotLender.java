@@ -7,11 +7,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a running operation (represented by a {@link Turn}) wait for another operation. The waiting thread lends its
- * execution slot only to the operation that it waits for, or to an operation that must run before that one. It blocks
- * if those are already running, and fails if it would wait for itself.
+ * Lets a running operation wait for another operation. The waiting thread lends its execution slot only to the
+ * operation that it waits for, or to an operation that must run before that one. It blocks if those are already
+ * running, and fails if it would wait for itself.
  */
-record TurnLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner runner) {
+record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner runner) {
 
     /**
      * See {@link OperationCall.Owner#await}. An operation that has borrowed the execution slot is not stopped when the
@@ -28,7 +28,7 @@ record TurnLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
             if (remaining <= 0) {
                 return false;
             }
-            awaitOnce(lender, new Wait.OnTurn(target), () -> target.hasReached(milestone), remaining);
+            awaitOnce(lender, new Wait.OnOperation(target), () -> target.hasReached(milestone), remaining);
         }
         return true;
     }
@@ -90,9 +90,9 @@ record TurnLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
                 throw new OperationDeadlockException(deadlock.path());
             }
             lender.addWait(wait);
-            if (resolution instanceof WaitResolution.Lend lend && wait instanceof Wait.OnTurn) {
-                stepLock.lifecycle.lendSlot(lend.turn(), lender, stepLock.time.now(), effects);
-                return (OperationCall<?>) lend.turn();
+            if (resolution instanceof WaitResolution.Lend lend && wait instanceof Wait.OnOperation) {
+                stepLock.lifecycle.lendSlot(lend.task(), lender, stepLock.time.now(), effects);
+                return (OperationCall<?>) lend.task();
             }
             try {
                 waitForProgress(lender, wait, nanos);
@@ -110,7 +110,7 @@ record TurnLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
             stepLock.awaitProgress(nanos);
             return;
         }
-        TurnQueue queue = stepLock.lifecycle.scheduler.registry.queue;
+        OperationQueue queue = stepLock.lifecycle.scheduler.registry.queue;
         queue.addWaiter(keyWait.key(), lender.root);
         boolean granted = false;
         try {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The period during which this process holds a lease from the store. It has one {@link Ticket} and one fencing token
  * base, and serves one or more waiters in sequence.
  */
-final class Tenure {
+final class StoreLease {
 
     /** The maximum number of in-process handovers while another process may be waiting. */
     static final int MAX_CONTENDED_HAND_OVERS = 8;
@@ -29,7 +29,7 @@ final class Tenure {
     private long renewalDue;
     private boolean renewalUnanswered;
 
-    Tenure(Ticket ticket, Duration lease, long tokenBase, Moment leaseStart) {
+    StoreLease(Ticket ticket, Duration lease, long tokenBase, Moment leaseStart) {
         this.ticket = ticket;
         this.lease = lease;
         this.tokenBase = tokenBase;
@@ -37,10 +37,11 @@ final class Tenure {
         scheduleRenewal();
     }
 
-    static Tenure of(LeaseRequest request, AcquireAnswer.Granted granted, Moment now) {
-        Tenure tenure = new Tenure(request.ticket(), request.lease(), granted.tokenBase(), granted.countsFrom());
-        tenure.recordContention(granted.othersMayWait(), now);
-        return tenure;
+    static StoreLease of(LeaseRequest request, AcquireAnswer.Granted granted, Moment now) {
+        StoreLease storeLease =
+                new StoreLease(request.ticket(), request.lease(), granted.tokenBase(), granted.countsFrom());
+        storeLease.recordContention(granted.othersMayWait(), now);
+        return storeLease;
     }
 
     /** Whether the lease has expired for its holder, according to the faster of its two clocks. */
@@ -70,7 +71,7 @@ final class Tenure {
     }
 
     /**
-     * Whether the next waiter may take over the tenure without contacting the store. The waiter must request the same
+     * Whether the next waiter may take over this lease without contacting the store. The waiter must request the same
      * lease duration, most of the lease must remain, a token must be available, and it must not be time to yield to
      * other processes.
      */

@@ -11,10 +11,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The executor's internal record of one operation: its queue position, what it waits for and what it holds. The name
- * refers to the operation's turn to run in an execution slot. Guarded by the executor's lock.
+ * The executor's internal record of one operation: its queue position, what it waits for and what it holds. Guarded by
+ * the executor's lock.
  */
-class Turn {
+class OperationTask {
 
     enum State {
         WAITING,
@@ -25,7 +25,7 @@ class Turn {
         FINISHED
     }
 
-    record DependencyEdge(Turn waiting, boolean needsSuccess) {}
+    record DependencyEdge(OperationTask waiting, boolean needsSuccess) {}
 
     final Operation<?> operation;
     final OperationOptions options;
@@ -49,7 +49,7 @@ class Turn {
     long sequence;
     int unmetDependencies;
     /** The operations that must finish first, including those that already have. */
-    List<Turn> prerequisites = List.of();
+    List<OperationTask> prerequisites = List.of();
     /** Operations that wait for this one. */
     List<DependencyEdge> dependents = List.of();
 
@@ -74,15 +74,15 @@ class Turn {
      * The operation whose execution slot this operation uses: this operation itself, unless it is nested or runs in a
      * borrowed slot.
      */
-    Turn root = this;
+    OperationTask root = this;
     /** The enclosing operation; null if this operation has its own execution slot or a borrowed one. */
     @Nullable
-    Turn outer;
+    OperationTask outer;
     /** The operation that lent its execution slot to this operation and is waiting for it; null if there is none. */
     @Nullable
-    Turn lender;
+    OperationTask lender;
 
-    List<Turn> nested = List.of();
+    List<OperationTask> nested = List.of();
     /**
      * Whether a rollback of the outer operation started this operation. If so, cancelling the outer body does not
      * affect it.
@@ -108,12 +108,12 @@ class Turn {
     /** The keys that this operation holds, if it is a root operation. */
     List<String> keys = List.of();
     /** The other operations that run in this operation's execution slot and have a key, if this is a root operation. */
-    private List<Turn> keyedOperations = List.of();
+    private List<OperationTask> keyedOperations = List.of();
     /** Successful nested operations with an id that other operations may depend on. */
     @Nullable
-    Set<Turn> adopted;
+    Set<OperationTask> adopted;
 
-    Turn(
+    OperationTask(
             Operation<?> operation,
             String id,
             @Nullable String key,
@@ -147,12 +147,12 @@ class Turn {
     }
 
     /** Returns the outermost enclosing operation, with which this one succeeds or is rolled back. */
-    Turn outermostOperation() {
-        Turn turn = this;
-        while (turn.outer != null) {
-            turn = turn.outer;
+    OperationTask outermostOperation() {
+        OperationTask task = this;
+        while (task.outer != null) {
+            task = task.outer;
         }
-        return turn;
+        return task;
     }
 
     /** Whether this operation is part of a rollback, at any nesting depth. */
@@ -160,7 +160,7 @@ class Turn {
         return isForRollback || outer != null && outer.isWithinRollback();
     }
 
-    boolean hasNested(Predicate<Turn> condition) {
+    boolean hasNested(Predicate<OperationTask> condition) {
         for (int i = 0; i < nested.size(); i++) {
             if (condition.test(nested.get(i))) {
                 return true;
@@ -169,7 +169,7 @@ class Turn {
         return false;
     }
 
-    void waitFor(Turn other, boolean needsSuccess) {
+    void waitFor(OperationTask other, boolean needsSuccess) {
         prerequisites = addTo(prerequisites, other);
         other.dependents = addTo(other.dependents, new DependencyEdge(this, needsSuccess));
         unmetDependencies++;
@@ -186,7 +186,7 @@ class Turn {
      * make up more than half of a list.
      */
     void clearPrerequisites() {
-        for (Turn other : prerequisites) {
+        for (OperationTask other : prerequisites) {
             List<DependencyEdge> edges = other.dependents;
             if (!edges.isEmpty() && ++other.finishedDependentCount > edges.size() / 2) {
                 edges.removeIf(edge -> edge.waiting().state == State.FINISHED);
@@ -205,7 +205,7 @@ class Turn {
     }
 
     /** Starts running in the execution slot of the given operation, which may be this operation itself. */
-    void enter(Turn other) {
+    void enter(OperationTask other) {
         root = other;
         if (key != null && other != this) {
             other.keyedOperations = addTo(other.keyedOperations, this);
@@ -222,8 +222,8 @@ class Turn {
      * operations with the same key never run concurrently.
      */
     @Nullable
-    Turn findConcurrentWithKey(String requestedKey) {
-        for (Turn other : root.keyedOperations) {
+    OperationTask findConcurrentWithKey(String requestedKey) {
+        for (OperationTask other : root.keyedOperations) {
             if (requestedKey.equals(other.key) && !isWithin(other)) {
                 return other;
             }
@@ -235,7 +235,7 @@ class Turn {
      * Whether this operation only waits for a transaction on the thread of the blocked operation. Operations that run
      * on that thread share its key.
      */
-    boolean isAwaitingTransactionOf(Turn blocked) {
+    boolean isAwaitingTransactionOf(OperationTask blocked) {
         return awaitsTransaction && caller != null && caller.awaitedOperation == blocked;
     }
 
@@ -243,15 +243,15 @@ class Turn {
      * Whether this operation runs within the given operation or in an execution slot borrowed from it, at any nesting
      * depth.
      */
-    private boolean isWithin(Turn other) {
-        Turn current = this;
+    private boolean isWithin(OperationTask other) {
+        OperationTask current = this;
         while (current != null && current != other) {
             current = current.outer != null ? current.outer : current.lender;
         }
         return current != null;
     }
 
-    void adopt(Turn nestedOperation) {
+    void adopt(OperationTask nestedOperation) {
         if (adopted == null) {
             adopted = new LinkedHashSet<>();
         }

@@ -9,24 +9,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered queue of operations (each represented by a {@link Turn}) that are waiting only for an execution slot.
- * Each key has its own queue, whose head is a candidate only while the key is free. A held key therefore does not delay
- * operations that do not need it.
+ * The ordered queue of operations that are waiting only for an execution slot. Each key has its own queue, whose head
+ * is a candidate only while the key is free. A held key therefore does not delay operations that do not need it.
  */
-final class TurnQueue {
+final class OperationQueue {
 
     private static final class KeyQueue {
-        final TreeSet<Turn> queued;
+        final TreeSet<OperationTask> queued;
         /**
          * Running operations that also need this key. They take precedence over queued operations, which have no
          * execution slot yet.
          */
-        final Deque<Turn> waiters = new ArrayDeque<>(0);
+        final Deque<OperationTask> waiters = new ArrayDeque<>(0);
 
         @Nullable
-        Turn holder;
+        OperationTask holder;
 
-        KeyQueue(Comparator<Turn> order) {
+        KeyQueue(Comparator<OperationTask> order) {
             queued = new TreeSet<>(order);
         }
 
@@ -35,80 +34,80 @@ final class TurnQueue {
         }
     }
 
-    private final Comparator<Turn> order;
-    private final TreeSet<Turn> ready;
+    private final Comparator<OperationTask> order;
+    private final TreeSet<OperationTask> ready;
     private final Map<String, KeyQueue> byKey = new HashMap<>();
     private final int[] sizes = new int[Priority.LEVELS];
 
-    TurnQueue(Comparator<Turn> order) {
+    OperationQueue(Comparator<OperationTask> order) {
         this.order = order;
         this.ready = new TreeSet<>(order);
     }
 
     @Nullable
-    Turn first() {
+    OperationTask first() {
         return ready.isEmpty() ? null : ready.first();
     }
 
-    void add(Turn turn) {
-        sizes[turn.priority.level]++;
-        if (turn.key == null) {
-            ready.add(turn);
+    void add(OperationTask task) {
+        sizes[task.priority.level]++;
+        if (task.key == null) {
+            ready.add(task);
             return;
         }
-        KeyQueue keyQueue = getOrCreateQueue(turn.key);
-        keyQueue.queued.add(turn);
-        if (keyQueue.holder == null && keyQueue.queued.first() == turn) {
-            Turn previousFirst = keyQueue.queued.higher(turn);
+        KeyQueue keyQueue = getOrCreateQueue(task.key);
+        keyQueue.queued.add(task);
+        if (keyQueue.holder == null && keyQueue.queued.first() == task) {
+            OperationTask previousFirst = keyQueue.queued.higher(task);
             if (previousFirst != null) {
                 ready.remove(previousFirst);
             }
-            ready.add(turn);
+            ready.add(task);
         }
     }
 
-    void remove(Turn turn) {
-        sizes[turn.priority.level]--;
-        if (turn.key == null) {
-            ready.remove(turn);
+    void remove(OperationTask task) {
+        sizes[task.priority.level]--;
+        if (task.key == null) {
+            ready.remove(task);
             return;
         }
-        KeyQueue keyQueue = getOrCreateQueue(turn.key);
-        boolean wasFirst = keyQueue.holder == null && keyQueue.queued.first() == turn;
-        keyQueue.queued.remove(turn);
+        KeyQueue keyQueue = getOrCreateQueue(task.key);
+        boolean wasFirst = keyQueue.holder == null && keyQueue.queued.first() == task;
+        keyQueue.queued.remove(task);
         if (wasFirst) {
-            ready.remove(turn);
+            ready.remove(task);
             markFirstReady(keyQueue);
         }
-        removeIfUnused(turn.key, keyQueue);
+        removeIfUnused(task.key, keyQueue);
     }
 
     @Nullable
-    Turn holder(String key) {
+    OperationTask holder(String key) {
         KeyQueue keyQueue = byKey.get(key);
         return keyQueue == null ? null : keyQueue.holder;
     }
 
-    void acquire(String key, Turn root) {
+    void acquire(String key, OperationTask root) {
         KeyQueue keyQueue = getOrCreateQueue(key);
         if (!keyQueue.queued.isEmpty()) {
             ready.remove(keyQueue.queued.first());
         }
         keyQueue.holder = root;
-        root.keys = Turn.addTo(root.keys, key);
+        root.keys = OperationTask.addTo(root.keys, key);
     }
 
     /** Releases the key to a running operation that is waiting for it, or otherwise to the first queued operation. */
-    void release(String key, Turn root) {
+    void release(String key, OperationTask root) {
         KeyQueue keyQueue = byKey.get(key);
         if (keyQueue == null || keyQueue.holder != root) {
             return;
         }
-        root.keys = Turn.removeFrom(root.keys, key);
-        Turn next = pollNextWaiter(keyQueue);
+        root.keys = OperationTask.removeFrom(root.keys, key);
+        OperationTask next = pollNextWaiter(keyQueue);
         keyQueue.holder = next;
         if (next != null) {
-            next.keys = Turn.addTo(next.keys, key);
+            next.keys = OperationTask.addTo(next.keys, key);
         } else {
             markFirstReady(keyQueue);
             removeIfUnused(key, keyQueue);
@@ -119,23 +118,23 @@ final class TurnQueue {
      * Removes and returns the next waiter. Skips finished operations, because two threads of the same operation may
      * have requested the key.
      */
-    private static @Nullable Turn pollNextWaiter(KeyQueue keyQueue) {
-        Turn next = keyQueue.waiters.poll();
-        while (next != null && next.state == Turn.State.FINISHED) {
+    private static @Nullable OperationTask pollNextWaiter(KeyQueue keyQueue) {
+        OperationTask next = keyQueue.waiters.poll();
+        while (next != null && next.state == OperationTask.State.FINISHED) {
             next = keyQueue.waiters.poll();
         }
         return next;
     }
 
     /** Registers a running operation to receive the key when it becomes free. */
-    void addWaiter(String key, Turn root) {
+    void addWaiter(String key, OperationTask root) {
         getOrCreateQueue(key).waiters.add(root);
     }
 
     /**
      * Withdraws a running operation's request for the key, and releases the key if it has been granted in the meantime.
      */
-    void removeWaiter(String key, Turn root) {
+    void removeWaiter(String key, OperationTask root) {
         KeyQueue keyQueue = byKey.get(key);
         if (keyQueue != null && !keyQueue.waiters.remove(root)) {
             release(key, root);

@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The default {@link AtomicOperationExecutor}, which runs operations in turn on a limited number of execution slots.
+ * The default {@link AtomicOperationExecutor}, which runs operations on a limited number of execution slots.
  * Supplies threads and time to the {@link OperationLifecycle} of its operations.
  */
-final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner {
+final class DefaultOperationExecutor implements AtomicOperationExecutor, OperationCall.Owner {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
@@ -38,11 +38,11 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     private final StepLock stepLock;
     private final CallingThreadRegistry threads;
     private final CallRunner runner;
-    private final TurnLender lender;
+    private final SlotLender lender;
     private final OperationSubmitter submitter;
     private final NestedOperationRunner nestedRunner;
 
-    TurnExecutor(OperationExecutorBuilder builder) {
+    DefaultOperationExecutor(OperationExecutorBuilder builder) {
         name = builder.name;
         defaultOptions = builder.defaultOptions;
         runsQueuedAtShutdown = builder.runQueuedAtShutDown;
@@ -51,7 +51,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         Executor onDemandExecutor = Workers.onDemand("coordination-" + name);
         Executor callbacks = Callbacks.on(Objects.requireNonNullElse(builder.callbacks, onDemandExecutor));
         stepLock = new StepLock(
-                new OperationLifecycle(new TurnScheduler(builder.turnRules()), builder.stallThreshold),
+                new OperationLifecycle(new OperationScheduler(builder.schedulingRules()), builder.stallThreshold),
                 new ShutdownState(builder.shutDownTimeout),
                 builder.timeSource,
                 new ObserverQueue(builder.observers),
@@ -63,7 +63,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         threads = new CallingThreadRegistry(stepLock);
         runner = new CallRunner(
                 stepLock, threads, scheduler, Objects.requireNonNullElse(builder.workers, onDemandExecutor));
-        lender = new TurnLender(stepLock, threads, runner);
+        lender = new SlotLender(stepLock, threads, runner);
         submitter = new OperationSubmitter(
                 this,
                 stepLock,
@@ -174,10 +174,10 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     public List<OperationStatus> operations() {
         return withLock(() -> {
             Moment now = now();
-            List<Turn> turns = new ArrayList<>(listRunning());
-            turns.addAll(lifecycle.scheduler.registry.listUnstarted());
-            return turns.stream()
-                    .map(turn -> ((OperationCall<?>) turn).status(now))
+            List<OperationTask> tasks = new ArrayList<>(listRunning());
+            tasks.addAll(lifecycle.scheduler.registry.listUnstarted());
+            return tasks.stream()
+                    .map(task -> ((OperationCall<?>) task).status(now))
                     .toList();
         });
     }
@@ -190,9 +190,9 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     /**
      * Returns the running operations, excluding those that only wait for a transaction. The caller must hold the lock.
      */
-    private List<Turn> listRunning() {
+    private List<OperationTask> listRunning() {
         return lifecycle.runningOperations().stream()
-                .filter(turn -> !turn.requireRun().awaitsTransaction())
+                .filter(task -> !task.requireRun().awaitsTransaction())
                 .toList();
     }
 
@@ -237,10 +237,10 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
      * Ends operations whose thread has called {@link System#exit}, without a rollback, because they will never return.
      */
     private void abandonExiting(Moment now, StepEffects effects) {
-        for (Turn turn : lifecycle.runningOperations()) {
-            if (((OperationCall<?>) turn).isExiting()) {
-                log.info("The thread of operation {} called System.exit. The operation will not be rolled back.", turn);
-                lifecycle.forceEnd(turn, now, effects);
+        for (OperationTask task : lifecycle.runningOperations()) {
+            if (((OperationCall<?>) task).isExiting()) {
+                log.info("The thread of operation {} called System.exit. The operation will not be rolled back.", task);
+                lifecycle.forceEnd(task, now, effects);
             }
         }
     }
@@ -261,10 +261,10 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         stepLock.awaitAtMost(
                 defaultOptions.cancelGrace().toNanos(),
                 () -> listRunning().stream()
-                        .allMatch(turn -> callingOperation != null
-                                && turn.outermostOperation() == callingOperation.outermostOperation()));
+                        .allMatch(task -> callingOperation != null
+                                && task.outermostOperation() == callingOperation.outermostOperation()));
         stepLock.runStep((now, effects) -> {
-            listRunning().forEach(turn -> abandon((OperationCall<?>) turn, now, effects));
+            listRunning().forEach(task -> abandon((OperationCall<?>) task, now, effects));
             return name;
         });
         stepLock.alarm.close();
@@ -301,8 +301,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
             lifecycle.cancelAll("the shutdown timeout of " + name + " has expired", now, effects);
         }
         long next = Math.min(lifecycle.tick(now, effects), shutdown.nextCheck(now.nanos()));
-        for (Turn turn : lifecycle.runningOperations()) {
-            UntrackedWaitDetector waitDetector = ((OperationCall<?>) turn).untrackedWaitDetector;
+        for (OperationTask task : lifecycle.runningOperations()) {
+            UntrackedWaitDetector waitDetector = ((OperationCall<?>) task).untrackedWaitDetector;
             next = waitDetector == null ? next : Math.min(next, waitDetector.check(now.nanos()));
         }
         return next;
@@ -347,7 +347,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     }
 
     @Override
-    public void retainId(Turn finished, OperationOutcome outcome) {
+    public void retainId(OperationTask finished, OperationOutcome outcome) {
         lifecycle.scheduler.registry.retainOutcome(finished, new Completion(outcome, null, now().nanos()));
     }
 }
