@@ -30,6 +30,9 @@ public record Diagnosis(
         @Nullable PermitLimits permits,
         Duration leaderTimeout) {
 
+    private static final String STORE_ID_PREFIX = "store ";
+    private static final String VOTING_ID_PREFIX = "voting ";
+
     /** The health status that a problem causes, from least to most severe. */
     public enum Status {
         UP,
@@ -74,6 +77,11 @@ public record Diagnosis(
         return "instance " + node;
     }
 
+    /** {@return whether the finding with this id is about the store or the voters, on which all locks depend} */
+    public static boolean concernsStore(String id) {
+        return id.startsWith(STORE_ID_PREFIX) || id.startsWith(VOTING_ID_PREFIX);
+    }
+
     /**
      * {@return the problems, starting with those that affect locks}
      *
@@ -97,7 +105,7 @@ public record Diagnosis(
     private Stream<Finding> unavailableStore() {
         return Stream.ofNullable(store == null ? null : store.problem())
                 .map(failure -> new Finding(
-                        "store " + node.id(),
+                        STORE_ID_PREFIX + node.id(),
                         Status.DOWN,
                         "The store does not answer the calls of " + node.id() + ".",
                         "Check the server and the connection pool. Until the store answers, no lock is granted and held leases may expire.",
@@ -108,7 +116,7 @@ public record Diagnosis(
         if (peers == null) {
             return Stream.empty();
         }
-        String id = "voting " + node.id();
+        String id = VOTING_ID_PREFIX + node.id();
         PeerState state = peers.state();
         if (state == PeerState.RECOVERING) {
             return Stream.of(new Finding(

@@ -97,6 +97,8 @@ record Overview(
                                         .filter(problem -> reportedIds.add(problem.id())),
                                 jobs.problems())
                         .flatMap(problems -> problems)
+                        // An unavailable store causes most other problems, so it comes first
+                        .sorted(Comparator.comparing(problem -> !Diagnosis.concernsStore(problem.id())))
                         .limit(MAX_ROWS)
                         .toList(),
                 knownNodes.stream()

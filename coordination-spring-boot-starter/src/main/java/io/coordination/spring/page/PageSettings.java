@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param actions Whether the page may release locks, make a leader step down, retry rollbacks, resolve stuck
  *     operations, redeliver or discard dead letters, retire listeners, and run jobs on this instance.
  * @param hideData Whether the page hides keys, payloads and exception messages.
- * @param slow Hold time after which a lock with waiters is reported as a problem.
+ * @param slow Hold or wait time after which a lock with waiters is reported as a problem.
  */
 public record PageSettings(
         @DefaultValue("false") boolean actions,

@@ -18,9 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Merges the locks of all instances and detects slow holders and deadlocks. It has no side effects. */
+/** Merges the locks of all instances and detects deadlocks, slow holders and long waits. It has no side effects. */
 final class WaitGraph {
     private static final int MAX_WAITERS = 8;
+    private static final int MAX_PROBLEMS = 16;
 
     /** Identifies Spring Integration's leader threads, which hold their lock for as long as they are the leader. */
     private static final String LEADER_THREAD_PREFIX = "lock-leadership-";
@@ -78,9 +79,11 @@ final class WaitGraph {
 
     /** Returns how long the lock has been held or, if the holder is unknown, the longest wait. */
     private static long heldOrWaitedMillis(Lock lock) {
-        return lock.holder() != null
-                ? lock.holder().millis()
-                : lock.waiters().stream().mapToLong(Caller::millis).max().orElse(0);
+        return lock.holder() != null ? lock.holder().millis() : longestWaitMillis(lock);
+    }
+
+    private static long longestWaitMillis(Lock lock) {
+        return lock.waiters().stream().mapToLong(Caller::millis).max().orElse(0);
     }
 
     /**
@@ -127,24 +130,31 @@ final class WaitGraph {
                 .toList();
     }
 
+    /** Returns the deadlocks, then the slow holders, then the locks with long waits. */
     List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
         Set<String> reported = new HashSet<>();
         for (Lock lock : locks) {
-            if (lock.waiting() == 0
-                    || heldOrWaitedMillis(lock) < settings.slow().toMillis()
-                    || reported.contains(lock.id())) {
+            Caller holder = lock.holder();
+            if (lock.waiting() == 0 || holder == null || !isSlow(holder.millis()) || !reported.add(lock.id())) {
                 continue;
             }
             List<Lock> cycle = findCycle(lock);
             cycle.forEach(member -> reported.add(member.id()));
             if (!cycle.isEmpty()) {
                 problems.add(0, deadlockProblem(cycle));
-            } else if (lock.holder() == null || !lock.holder().thread().startsWith(LEADER_THREAD_PREFIX)) {
-                problems.add(slowHolderProblem(lock));
+            } else if (!holder.thread().startsWith(LEADER_THREAD_PREFIX)) {
+                problems.add(slowHolderProblem(lock, holder));
             }
         }
-        return problems;
+        Stream<Problem> longWaits = locks.stream()
+                .filter(lock -> lock.waiting() > 0 && isSlow(longestWaitMillis(lock)) && !reported.contains(lock.id()))
+                .map(this::longWaitProblem);
+        return Stream.concat(problems.stream(), longWaits).limit(MAX_PROBLEMS).toList();
+    }
+
+    private boolean isSlow(long millis) {
+        return millis >= settings.slow().toMillis();
     }
 
     private List<Lock> findCycle(Lock first) {
@@ -179,22 +189,11 @@ final class WaitGraph {
                 releaseHint(Objects.requireNonNull(cycle.get(0).holder())));
     }
 
-    private Problem slowHolderProblem(Lock lock) {
-        Caller holder = lock.holder();
-        String waiting =
-                ". " + lock.waiting() + (lock.waiting() == 1 ? " caller is waiting." : " callers are waiting.");
-        if (holder == null) {
-            return Problem.of(
-                    id(lock),
-                    label(lock) + " has not been granted for " + PageText.duration(heldOrWaitedMillis(lock))
-                            + (lock.heldBy() == null ? "" : ", and was last held by " + lock.heldBy()) + waiting,
-                    "None of the responding instances holds it. It becomes free when its lease or minimum hold expires, if the store is available.",
-                    details(lock));
-        }
+    private Problem slowHolderProblem(Lock lock, Caller holder) {
         return new Problem(
                 id(lock),
                 label(lock) + " has been held by " + holder.node() + " for " + PageText.duration(holder.millis())
-                        + (holder.method() == null ? "" : ", in " + holder.method()) + waiting,
+                        + (holder.method() == null ? "" : ", in " + holder.method()) + ". " + describeWaiting(lock),
                 (holder.stack().isEmpty()
                                 ? "Check in the log of " + holder.node() + " what the holder is doing."
                                 : "The stack under Details shows what the holder is doing.")
@@ -202,6 +201,28 @@ final class WaitGraph {
                 details(lock),
                 releaseAction(lock),
                 releaseHint(holder));
+    }
+
+    /**
+     * A busy lock has no holder during a handover, so an unknown holder does not mean that the lock is stuck. The id
+     * omits the token, which changes with each holder.
+     */
+    private Problem longWaitProblem(Lock lock) {
+        String queueAdvice = "Hold the lock for a shorter time, or spread the work over more keys.";
+        return Problem.of(
+                "waits " + label(lock),
+                "The longest wait for " + label(lock) + " has lasted " + PageText.duration(longestWaitMillis(lock))
+                        + (lock.heldBy() == null ? "" : ", and its last known holder is " + lock.heldBy()) + ". "
+                        + describeWaiting(lock),
+                lock.holder() != null
+                        ? "The lock changes hands, but its queue is long. " + queueAdvice
+                        : "If its holder has stopped, the lock becomes free when its lease or minimum hold expires and"
+                                + " the store is available. Otherwise its queue is long. " + queueAdvice,
+                details(lock));
+    }
+
+    private static String describeWaiting(Lock lock) {
+        return lock.waiting() + (lock.waiting() == 1 ? " caller is waiting." : " callers are waiting.");
     }
 
     private static String releaseHint(Caller holder) {
