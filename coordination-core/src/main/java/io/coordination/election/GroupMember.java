@@ -80,7 +80,7 @@ final class GroupMember implements ElectionEffects {
         this.election = new Election(group, settings, participant.self(), this);
     }
 
-    /** Returns the leadership of this instance, which may have ended, or null if it is not the leader. */
+    /** Returns this instance's term as leader, which may have ended, or null if it is not the leader. */
     @Nullable
     LeaderTerm term() {
         return term;

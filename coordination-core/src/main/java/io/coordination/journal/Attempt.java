@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of an attempt, as seen by the process that runs it (its owner). An attempt is one execution of a durable
  * operation with its nested steps. A pure state machine: it is notified of writes and reads, and decides which
- * rollbacks may run and how the attempt is closed. The owner never undoes a step that may be part of a committed
- * success, and tracks every step that has begun until it is kept or undone.
+ * rollbacks may run and how the attempt is closed. The owner never undoes a step whose success record may have been
+ * committed, and tracks every started step until it is committed or undone.
  */
 final class Attempt {
 
@@ -24,12 +24,12 @@ final class Attempt {
         /** A success record was inserted in a transaction whose outcome is unknown. */
         IN_TRANSACTION,
         /** A success record was sent together with its commit and may still reach the database. */
-        UNANSWERED,
+        COMMIT_IN_DOUBT,
         SUCCESS,
         /** An instance has taken over the attempt. */
         ABORTED,
         /** A success record was sent, but the journal no longer contains the attempt. */
-        FORGOTTEN
+        PURGED
     }
 
     /** The owner's final write. */
@@ -38,14 +38,14 @@ final class Attempt {
         /** Nothing is left to undo. */
         record Write(List<Change> changes) implements CloseAction {}
 
-        /** Recovery undoes the remaining steps, using the results stored in the aborts. */
+        /** Recovery undoes the remaining steps, using the results stored in the abort records. */
         record Release(List<End> aborts) implements CloseAction {}
 
         /**
          * These steps kept running after the takeover, so their rollbacks must run again. The root comes first, even if
          * it needs no rollback.
          */
-        record Repeat(List<LateStep> steps) implements CloseAction {}
+        record RepeatRollbacks(List<LateStep> steps) implements CloseAction {}
     }
 
     /**
@@ -122,7 +122,7 @@ final class Attempt {
         return mayRun;
     }
 
-    /** Records that the success of a nested step was committed, so any rollback runs after its work. */
+    /** Records that a nested step has committed, so its work cannot overlap a later rollback. */
     void markEnded(String stepId) {
         step(stepId).hasEnded = true;
     }
@@ -149,7 +149,7 @@ final class Attempt {
     /**
      * Records that a success record is about to be written. Returns false if it must not be written.
      *
-     * @param pendingVerdict {@link Verdict#IN_TRANSACTION} or {@link Verdict#UNANSWERED}
+     * @param pendingVerdict {@link Verdict#IN_TRANSACTION} or {@link Verdict#COMMIT_IN_DOUBT}
      */
     boolean trySendSuccess(End success, Verdict pendingVerdict) {
         if (verdict != Verdict.OPEN) {
@@ -164,9 +164,9 @@ final class Attempt {
      * Records that the success record was sent together with the commit and no response arrived, so the end of the
      * transaction cannot be awaited.
      */
-    void markUnanswered() {
+    void markCommitInDoubt() {
         if (verdict == Verdict.IN_TRANSACTION) {
-            verdict = Verdict.UNANSWERED;
+            verdict = Verdict.COMMIT_IN_DOUBT;
         }
     }
 
@@ -184,11 +184,11 @@ final class Attempt {
         if (end != null) {
             recordVerdict(end.isSuccess());
         } else if (root == null) {
-            verdict = verdict == Verdict.OPEN ? Verdict.ABORTED : Verdict.FORGOTTEN;
+            verdict = verdict == Verdict.OPEN ? Verdict.ABORTED : Verdict.PURGED;
         }
     }
 
-    /** Records a read of the root made after the transaction containing the success ended in the database. */
+    /** Records a read of the root made after the transaction that wrote the success record ended in the database. */
     void onRootReadAfterTransaction(@Nullable StoredStep root) {
         onRootRead(root);
         if (verdict == Verdict.IN_TRANSACTION) {
@@ -202,7 +202,7 @@ final class Attempt {
 
     /** Whether the attempt may no longer commit anything. */
     boolean isTakenOver() {
-        return verdict == Verdict.ABORTED || verdict == Verdict.FORGOTTEN;
+        return verdict == Verdict.ABORTED || verdict == Verdict.PURGED;
     }
 
     /** Records that the executor wants to undo a step, so the step can no longer be kept. */
@@ -233,10 +233,10 @@ final class Attempt {
         List<Step> pendingRollbacks =
                 steps.values().stream().filter(this::needsRollback).toList();
         if (verdict == Verdict.ABORTED) {
-            return new CloseAction.Repeat(lateSteps());
+            return new CloseAction.RepeatRollbacks(lateSteps());
         }
-        boolean isInDoubt = verdict == Verdict.IN_TRANSACTION || verdict == Verdict.UNANSWERED;
-        if (isInDoubt || !pendingRollbacks.isEmpty() && verdict != Verdict.FORGOTTEN) {
+        boolean isInDoubt = verdict == Verdict.IN_TRANSACTION || verdict == Verdict.COMMIT_IN_DOUBT;
+        if (isInDoubt || !pendingRollbacks.isEmpty() && verdict != Verdict.PURGED) {
             return new CloseAction.Release(pendingRollbacks.stream()
                     .filter(step -> !step.result.isEmpty())
                     .map(step -> End.abort(step.intent.id(), step.result))

@@ -106,7 +106,7 @@ final class AttemptCloser {
             owner.release(attempt.rootId(), release.aborts(), attempt.problem());
         }
         owner.deactivate(attempt.id);
-        if (closeAction instanceof Attempt.CloseAction.Repeat repeat
+        if (closeAction instanceof Attempt.CloseAction.RepeatRollbacks repeat
                 && !repeat.steps().isEmpty()) {
             runOrRetry(attempt, () -> repeatRollbacks(attempt, repeat.steps()));
         } else {

@@ -9,7 +9,7 @@ package io.coordination.journal;
  * @param open operations that are running or waiting for their rollback
  * @param stuck operations whose rollback has failed, including unknown operations
  * @param unknown operations that an instance could not read
- * @param recovered operations undone from the journal
+ * @param recovered operations rolled back by recovery
  * @param storedResults calls that received the stored result of an earlier call
  * @param refused calls and lock acquisitions that failed with a {@link DurableOperationException} before their work
  *     began

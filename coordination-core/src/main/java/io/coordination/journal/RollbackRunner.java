@@ -73,7 +73,7 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
             // The message of the cause may quote arguments
             throw new UnreadableStepException(
                     "The stored arguments or result of the operation \"" + name
-                            + "\" do not fit the types of this version. Start a version that can read them.",
+                            + "\" are incompatible with the types of this version. Start a version that can read them.",
                     ex);
         }
     }

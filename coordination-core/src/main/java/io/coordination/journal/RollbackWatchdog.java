@@ -44,7 +44,8 @@ final class RollbackWatchdog implements AutoCloseable {
         this.context = context;
         this.owner = owner;
         this.step = step;
-        String problem = "The rollback of \"" + step.name() + "\" has not ended within " + step.rollbackTimeout() + ".";
+        String problem =
+                "The rollback of \"" + step.name() + "\" did not finish within " + step.rollbackTimeout() + ".";
         this.timeout = context.schedule(step.rollbackTimeout(), () -> onTimeout.accept(runningBody, problem));
         this.deadlockCheck = context.schedule(DEADLOCK_CHECK_DELAY, this::checkForDeadlock);
     }
@@ -57,8 +58,9 @@ final class RollbackWatchdog implements AutoCloseable {
                 && !owner.waitersInTransactions.isEmpty()
                 && isWaitingForConnection()) {
             String reason =
-                    "This caller waited within a transaction, while the rollback of " + LogText.of(step.operationId())
-                            + " waited for a connection of the exhausted pool. Try again, and take the lock before the transaction.";
+                    "This caller was rejected to avoid a deadlock: it waited inside a transaction while the rollback of "
+                            + LogText.of(step.operationId())
+                            + " needed a connection from the exhausted pool. Retry, and acquire the lock before starting the transaction.";
             owner.waitersInTransactions.forEach(rejectWaiter -> rejectWaiter.accept(reason));
         }
         if (!isClosed) {

@@ -161,7 +161,7 @@ final class RunningAttempt {
         Consumer<Journal.Transaction.Commit> onCommitResult = commit -> {
             isVerdictInserted = commit == Journal.Transaction.Commit.CONFIRMED;
             if (commit == Journal.Transaction.Commit.UNANSWERED) {
-                updateState(Attempt::markUnanswered);
+                updateState(Attempt::markCommitInDoubt);
             }
         };
         if (!retainsAbortsLongEnough || !verdictTransaction.endWithCommit(success, onCommitResult)) {
@@ -189,7 +189,7 @@ final class RunningAttempt {
     /** Commits the verdict separately. May be retried until the attempt is decided. */
     void commitSuccess(End success) {
         refreshIfLeaseWasLost();
-        Object unused = queryState(attempt -> attempt.trySendSuccess(success, Attempt.Verdict.UNANSWERED));
+        Object unused = queryState(attempt -> attempt.trySendSuccess(success, Attempt.Verdict.COMMIT_IN_DOUBT));
         End verdict = queryState(Attempt::isDecided) ? null : journal.end(success);
         if (verdict != null && owner.isLeaseHeldSince(leaseMarker)) {
             updateState(attempt -> attempt.recordVerdict(verdict.isSuccess()));

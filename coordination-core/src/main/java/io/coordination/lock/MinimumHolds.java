@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>The hold is written as a renewal for its remaining time when the caller receives the lease. An acquisition
- *       never requests it, because a grant that reaches no caller must not block the lock for that long.
+ *       never requests it, because the lock must not stay held for that long if the caller never receives it.
  *   <li>The renewal is retried until the store confirms it or the lease expires. It does not extend the deadline on
  *       which the holder relies.
- *   <li>A lock is no longer renewed once its work is done and its hold is confirmed.
+ *   <li>Renewals stop once the holder has finished and the store has confirmed the hold.
  *   <li>A hold that exceeds the store's maximum is maintained by ordinary renewals until the remainder fits.
  * </ul>
  */

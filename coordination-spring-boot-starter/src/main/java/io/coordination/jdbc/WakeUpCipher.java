@@ -15,7 +15,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts the text of a wake-up with AES-GCM. The result is a single line that contains the nonce, ciphertext and tag
+ * Encrypts a wake-up notification with AES-GCM. The result is a single line that contains the nonce, ciphertext and tag
  * in Base64. Thread-safe.
  */
 final class WakeUpCipher {
@@ -57,7 +57,8 @@ final class WakeUpCipher {
                             .put(cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(padded))
                             .array());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("A wake-up could not be encrypted. The JDK must provide AES-GCM.", e);
+            throw new IllegalStateException(
+                    "A wake-up notification could not be encrypted. The JDK must provide AES-GCM.", e);
         }
     }
 

@@ -109,7 +109,7 @@ class DurableTopicsTests {
         job.publish("too old");
         eventually(() -> assertThat(job.backlogs()).isEqualTo(Map.of("", 1L)));
         shop.retention = Duration.ZERO;
-        try (Instance withoutRetention = shop.start("impatient")) {
+        try (Instance withoutRetention = shop.start("no-retention")) {
             shop.awaitEmptyTables();
             assertThat(withoutRetention.backlogs()).isEqualTo(Map.of("", 0L));
         }

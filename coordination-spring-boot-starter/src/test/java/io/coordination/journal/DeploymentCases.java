@@ -68,7 +68,7 @@ abstract class DeploymentCases extends Scenario {
         define(third, name, Order.class).register();
         crashInOldVersion();
         assertThat(awaitStuck(StuckOperation::isUnknown).problem())
-                .contains("do not fit")
+                .contains("are incompatible")
                 .doesNotContain("seat-");
 
         third.startScans();

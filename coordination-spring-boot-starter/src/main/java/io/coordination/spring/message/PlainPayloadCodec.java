@@ -27,7 +27,7 @@ public final class PlainPayloadCodec implements PayloadCodec {
             encoded.get(bytes);
             return bytes;
         }
-        throw unsupported("A payload of " + value.getClass().getName() + " cannot be written");
+        throw unsupported("A payload of type " + value.getClass().getName() + " cannot be written");
     }
 
     /**

@@ -114,7 +114,7 @@ public final class OperationCrashes {
         try {
             return crash.recovery.get(RECOVERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException timedOut) {
-            return "Its recovery has not ended within " + RECOVERY_TIMEOUT.toSeconds()
+            return "Its recovery did not finish within " + RECOVERY_TIMEOUT.toSeconds()
                     + " s. Its body must have returned, and its locks must be free.";
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -36,7 +36,7 @@ final class JournalMutations {
                 new Mutation(
                         "a success sent with its commit is assumed never to arrive late",
                         KEPT_STEP_UNDONE + "|" + LATE_COMMIT,
-                        Mutant.of(Attempt.class, "void markUnanswered() {", "$0 if (true) return;")),
+                        Mutant.of(Attempt.class, "void markCommitInDoubt() {", "$0 if (true) return;")),
                 new Mutation(
                         "a commit counts although the insert of the verdict has failed",
                         STEP_LOST,
@@ -79,8 +79,7 @@ final class JournalMutations {
                 new Mutation(
                         "an owner deletes a step whose rollback has failed",
                         STEP_LOST,
-                        Mutant.of(
-                                Attempt.class, "!pendingRollbacks.isEmpty() && verdict != Verdict.FORGOTTEN", "false")),
+                        Mutant.of(Attempt.class, "!pendingRollbacks.isEmpty() && verdict != Verdict.PURGED", "false")),
                 new Mutation(
                         "an owner deletes an attempt that is in doubt",
                         STEP_LOST + "|an id has succeeded twice",
@@ -97,8 +96,8 @@ final class JournalMutations {
                         STEP_LOST,
                         Mutant.of(
                                 Attempt.class,
-                                "new CloseAction.Repeat(lateSteps())",
-                                "new CloseAction.Repeat(List.of())")),
+                                "new CloseAction.RepeatRollbacks(lateSteps())",
+                                "new CloseAction.RepeatRollbacks(List.of())")),
                 new Mutation(
                         "a repeated rollback ignores a later call",
                         "a repeated rollback may undo a later call",
