@@ -19,7 +19,6 @@ import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.spring.message.PlainPayloadCodec;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,26 +31,14 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests for messages that are sent after the commit of the transaction that publishes them. */
 @Timeout(120)
 class TransactionalMessagesTests {
 
     private static final String TOPIC = "sales";
-
-    private static final String EXPECTED = """
-            no transaction                      immediately
-            in transaction                      after the transaction
-            in rolled back transaction          never
-            in rolled back savepoint            never
-            in requires new                     after the transaction
-            in other data source                after the transaction
-            in read only transaction            after the transaction
-            after failed statement              after the transaction
-            after commit                        after the transaction
-            after completion                    immediately
-            joined after completion             after the transaction
-            """;
 
     private final DataSource dataSource = RealDatabase.H2.dataSource();
     private final DataSource otherDataSource = otherDataSource();
@@ -86,20 +73,28 @@ class TransactionalMessagesTests {
         messages.close();
     }
 
-    @Test
-    void messageIsSentAfterCommit() {
+    /** Each scenario has its own synchronizer, because a message would queue behind that of an earlier scenario. */
+    @ParameterizedTest
+    @EnumSource
+    void messageIsSentAfterCommit(TransactionScenario scenario) {
         handlerLatch.countDown();
-        StringBuilder actual = new StringBuilder();
-        for (TransactionScenario scenario : TransactionScenario.values()) {
-            String name = scenario.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            actual.append(String.format("%-36s%s%n", name, outcome(scenario)));
-        }
-        assertThat(actual.toString()).isEqualTo(EXPECTED);
+        String expected = switch (scenario) {
+            case NO_TRANSACTION, AFTER_COMPLETION -> "immediately";
+            case IN_ROLLED_BACK_TRANSACTION, IN_ROLLED_BACK_SAVEPOINT -> "never";
+            case IN_TRANSACTION,
+                    IN_REQUIRES_NEW,
+                    IN_OTHER_DATA_SOURCE,
+                    IN_READ_ONLY_TRANSACTION,
+                    AFTER_FAILED_STATEMENT,
+                    AFTER_COMMIT,
+                    JOINED_AFTER_COMPLETION -> "after the transaction";
+        };
+
+        assertThat(outcome(scenario)).isEqualTo(expected);
     }
 
     private String outcome(TransactionScenario scenario) {
         AtomicReference<CompletableFuture<MessageId>> stage = new AtomicReference<>();
-        published.clear();
         boolean[] isImmediate = new boolean[1];
         scenario.execute(
                 () -> {

@@ -100,7 +100,7 @@ abstract class StuckCases extends Scenario {
 
         pauseAt("owner charges", Executors.callable(() -> owner.shop.payWithQuickRefund(order)));
 
-        assertThat(awaitStuck(stuck -> true).problem()).contains("has not ended");
+        assertThat(awaitStuck(stuck -> true).problem()).contains("did not finish within");
     }
 
     @Test
@@ -109,7 +109,7 @@ abstract class StuckCases extends Scenario {
 
         blockAt("owner refunds", Executors.callable(() -> owner.shop.payWithQuickRefund(order)));
 
-        assertThat(awaitStuck(stuck -> true).problem()).contains("has not ended");
+        assertThat(awaitStuck(stuck -> true).problem()).contains("did not finish within");
     }
 
     /** The journal cannot distinguish an attempt whose final write failed from a crash. */
