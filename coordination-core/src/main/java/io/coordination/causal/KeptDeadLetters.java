@@ -31,10 +31,10 @@ public final class KeptDeadLetters {
 
     private final AtomicLong lastRequestNumber = new AtomicLong();
     private volatile @Nullable CrossInstanceSynchronizer attachedSynchronizer;
-    private volatile @Nullable StoredLetters storedLetters;
+    private volatile @Nullable StoredDeadLetters storedDeadLetters;
 
     /** The dead letters stored in a database. */
-    public interface StoredLetters {
+    public interface StoredDeadLetters {
 
         /** {@return the oldest letters of all instances} */
         List<DeadLetter> letters();
@@ -56,13 +56,13 @@ public final class KeptDeadLetters {
     }
 
     /** Includes the given stored letters in {@link #letters}, and makes them available for redelivery. */
-    public void include(StoredLetters source) {
-        storedLetters = source;
+    public void include(StoredDeadLetters source) {
+        storedDeadLetters = source;
     }
 
     /** {@return the stored letters followed by the letters in memory, each group oldest first} */
     public List<DeadLetter> letters() {
-        StoredLetters source = storedLetters;
+        StoredDeadLetters source = storedDeadLetters;
         return source == null
                 ? inMemory()
                 : Stream.concat(source.letters().stream(), inMemory().stream()).toList();
@@ -84,7 +84,7 @@ public final class KeptDeadLetters {
      * @throws IllegalStateException if this process does not have the subscriber
      */
     public CompletionStage<MessageId> redeliver(DeadLetter letter) {
-        StoredLetters source = storedLetters;
+        StoredDeadLetters source = storedDeadLetters;
         CompletionStage<MessageId> redelivered =
                 source == null || inMemory().contains(letter) ? null : source.redeliver(letter);
         return redelivered != null ? redelivered : republish(letter);

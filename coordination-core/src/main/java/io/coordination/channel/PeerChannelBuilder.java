@@ -59,7 +59,7 @@ public final class PeerChannelBuilder {
      * @param onUnknownProcess called when an unknown process dials; must not block
      */
     public PeerChannelBuilder discovering(Runnable onUnknownProcess) {
-        this.onUnknownProcess = Objects.requireNonNull(onUnknownProcess, "onUnknown");
+        this.onUnknownProcess = Objects.requireNonNull(onUnknownProcess, "onUnknownProcess");
         return this;
     }
 

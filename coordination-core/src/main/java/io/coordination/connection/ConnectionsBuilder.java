@@ -31,12 +31,12 @@ public final class ConnectionsBuilder {
 
     /** Creates a builder. The codec of {@code messages} must support strings. */
     public ConnectionsBuilder(ProcessId localProcess, CrossInstanceSynchronizer messages, StateManagers managers) {
-        this.localProcess = Objects.requireNonNull(localProcess, "self");
+        this.localProcess = Objects.requireNonNull(localProcess, "localProcess");
         this.messages = Objects.requireNonNull(messages, "messages");
         this.managers = Objects.requireNonNull(managers, "managers");
     }
 
-    /** {@return this builder} Sets the links to the other instances, which are registered as the first connection. */
+    /** {@return this builder} Sets the channel to the other instances. It is registered as the first connection. */
     public ConnectionsBuilder channel(Channel value) {
         channel = Objects.requireNonNull(value, "channel");
         return this;

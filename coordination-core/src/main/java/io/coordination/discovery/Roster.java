@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The list of other instances that this process links with, computed from the registry. Also determines whether this
- * process must refrain from linking, and how often it renews its registration. Performs no I/O.
+ * process must not link, and how often it renews its registration. Performs no I/O.
  */
 final class Roster {
     /** Equal to the maximum number of links that one instance accepts. */
@@ -28,7 +28,7 @@ final class Roster {
     private final ProcessId self;
     private final Map<String, Entry> others = new TreeMap<>();
 
-    /** For earlier processes with this node id, the expiry time that was first observed, keyed by their details. */
+    /** The first expiry time seen for each earlier process with this node id. The key is the details of its entry. */
     private final Map<String, Long> predecessorExpiries = new HashMap<>();
 
     private @Nullable String exclusionReason;

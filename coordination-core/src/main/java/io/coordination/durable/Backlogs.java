@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves operator queries from the tables, and provides the stored dead letters to {@link KeptDeadLetters}. */
-final class Backlogs implements DurableListeners, KeptDeadLetters.StoredLetters {
+final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLetters {
 
     private static final int MAX_DEAD_LETTERS = 1_000;
     private static final Duration CONFIRM_TIMEOUT = Duration.ofDays(365);

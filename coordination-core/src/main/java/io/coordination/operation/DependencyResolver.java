@@ -61,10 +61,10 @@ record DependencyResolver(OperationRegistry registry) {
                     new Completion(
                             OperationOutcome.SKIPPED,
                             next.toException(),
-                            next.ending().endedAt()));
+                            next.completion().endedAt()));
             for (OperationTask.DependencyEdge edge : next.task().takeDependents()) {
                 if (edge.needsSuccess()) {
-                    pending.add(new SkipCause(edge.waiting(), next, next.cause(), next.ending()));
+                    pending.add(new SkipCause(edge.waiting(), next, next.cause(), next.completion()));
                 } else {
                     markDependencyMet(edge.waiting());
                 }

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies the observers of an executor of events, in order. If an observer throws an exception, it is logged and the
+ * Delivers an executor's events to its observers, in order. If an observer throws an exception, it is logged and the
  * others are still notified.
  */
 final class ObserverQueue {

@@ -64,12 +64,12 @@ final class OperationLifecycle {
         return new Admission.Accepted();
     }
 
-    /** Ends a step: settles the operations that the step has dropped, and grants free slots to the next ones. */
+    /** Runs at the end of each step. Settles dropped operations, and starts queued ones in the free slots. */
     void endStep(Moment now, LifecycleEffects effects) {
         for (DroppedOperation dropped = scheduler.registry.dropped.poll();
                 dropped != null;
                 dropped = scheduler.registry.dropped.poll()) {
-            settle(dropped.task(), dropped.ending(), now, effects);
+            settle(dropped.task(), dropped.completion(), now, effects);
         }
         for (OperationTask next = scheduler.grantNext(); next != null; next = scheduler.grantNext()) {
             begin(next, Alarm.NEVER, now, effects);

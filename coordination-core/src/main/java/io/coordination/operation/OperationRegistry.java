@@ -25,7 +25,7 @@ final class OperationRegistry {
             .thenComparingLong(task -> task.sequence)
             .reversed();
 
-    record DroppedOperation(OperationTask task, Completion ending) {}
+    record DroppedOperation(OperationTask task, Completion completion) {}
 
     final SchedulingRules rules;
     final OperationQueue queue;
@@ -78,16 +78,16 @@ final class OperationRegistry {
         expiring.remove(task);
     }
 
-    void unregister(OperationTask task, Completion ending) {
+    void unregister(OperationTask task, Completion completion) {
         if (active.remove(task.id, task)) {
-            retainOutcome(task, ending);
+            retainOutcome(task, completion);
         }
     }
 
     /** Retains the outcome of a finished operation if its id was exposed, because later operations may depend on it. */
-    void retainOutcome(OperationTask task, Completion ending) {
+    void retainOutcome(OperationTask task, Completion completion) {
         if (task.isIdKnown) {
-            finishedIds.add(task.id, ending.outcome(), ending.endedAt());
+            finishedIds.add(task.id, completion.outcome(), completion.endedAt());
         }
     }
 
@@ -113,7 +113,7 @@ final class OperationRegistry {
     }
 
     /** Removes an operation that will never start. */
-    void drop(OperationTask task, Completion ending) {
+    void drop(OperationTask task, Completion completion) {
         if (task.state == OperationTask.State.QUEUED) {
             dequeue(task);
         } else {
@@ -123,8 +123,8 @@ final class OperationRegistry {
         task.clearPrerequisites();
         expiring.remove(task);
         active.remove(task.id, task);
-        retainOutcome(task, ending);
-        dropped.add(new DroppedOperation(task, ending));
+        retainOutcome(task, completion);
+        dropped.add(new DroppedOperation(task, completion));
     }
 
     /** Raises the priority of an operation and its dependencies to that of a dependent operation. */

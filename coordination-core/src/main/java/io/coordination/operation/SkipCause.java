@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     directly on {@code cause}
  * @param cause the id of the operation that did not succeed
  */
-record SkipCause(OperationTask task, @Nullable SkipCause skippedDependency, String cause, Completion ending) {
+record SkipCause(OperationTask task, @Nullable SkipCause skippedDependency, String cause, Completion completion) {
 
     private static final int MAX_PATH_LENGTH = 32;
 
@@ -27,6 +27,6 @@ record SkipCause(OperationTask task, @Nullable SkipCause skippedDependency, Stri
             path.add(current.task.id);
         }
         path.add(cause);
-        return new DependencyFailedException(path, ending.outcome(), ending.failure());
+        return new DependencyFailedException(path, completion.outcome(), completion.failure());
     }
 }

@@ -56,7 +56,7 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
         Map<Permit, LeaseRequest> toAcquire = new HashMap<>();
         Set<Resource> chosen = new HashSet<>();
         for (FoundPermit found : results == null ? findAvailablePermits(searches) : results) {
-            LeaseRequest search = searches.get(found.search());
+            LeaseRequest search = searches.get(found.searchIndex());
             Permit permit = firstPermit(search).withNumber(found.number());
             responses.remove(search);
             if (found.tokenBase() != 0) {

@@ -7,8 +7,8 @@ import org.springframework.context.Lifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Restarts a connection factory that Spring has stopped during application shutdown. A copy of the factory is not an
- * alternative, because subclasses and static replica lists cannot be copied. Thread-safe.
+ * Restarts a connection factory that Spring has stopped during application shutdown. Copying the factory would not
+ * work, because subclasses and static replica lists cannot be copied. Thread-safe.
  */
 final class ConnectionFactoryRestarter implements AutoCloseable {
 
@@ -24,8 +24,8 @@ final class ConnectionFactoryRestarter implements AutoCloseable {
     }
 
     /**
-     * Allows restarts. Until this method is called, a stopped factory stays stopped, because the application is only
-     * paused.
+     * Allows restarts. Until then, a stopped factory is not restarted, because the context may be paused rather than
+     * shutting down.
      */
     void allowRestart() {
         isRestartAllowed = true;

@@ -5,7 +5,7 @@ import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.MessageRefusedException;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.DurableActions.Result;
-import io.coordination.spring.actuate.DurableActions.StoredLetters;
+import io.coordination.spring.actuate.DurableActions.StoredDeadLetters;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -66,11 +66,13 @@ public final class DeadLettersEndpoint {
      */
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
-    public StoredLetters list(
+    public StoredDeadLetters list(
             @org.springframework.lang.Nullable @Nullable String subscriber,
             @org.springframework.lang.Nullable @Nullable Integer limit) {
         int maxRows = CoordinationEndpoint.validateLimit(limit);
-        return durableActions == null ? new StoredLetters(null, NOT_DURABLE) : durableActions.list(subscriber, maxRows);
+        return durableActions == null
+                ? new StoredDeadLetters(null, NOT_DURABLE)
+                : durableActions.list(subscriber, maxRows);
     }
 
     /**

@@ -5,7 +5,7 @@ import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.runtime.SanitizingLogger;
-import io.coordination.spring.actuate.DurableReport.StoredLetterRow;
+import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,19 +58,19 @@ public final class DurableActions {
      * @param deadLetters the dead letters, oldest first; absent if there is a problem
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record StoredLetters(
-            @Nullable List<StoredLetterRow> deadLetters,
+    public record StoredDeadLetters(
+            @Nullable List<StoredDeadLetterRow> deadLetters,
             @Nullable String problem) {}
 
     /** @param listener the name of a listener; null for all listeners */
-    StoredLetters list(@Nullable String listener, int maxRows) {
+    StoredDeadLetters list(@Nullable String listener, int maxRows) {
         return calls.read(
-                () -> new StoredLetters(
+                () -> new StoredDeadLetters(
                         listeners.deadLetters(listener, maxRows).stream()
-                                .map(letter -> StoredLetterRow.of(letter, hideData))
+                                .map(letter -> StoredDeadLetterRow.of(letter, hideData))
                                 .toList(),
                         null),
-                problem -> new StoredLetters(null, problem));
+                problem -> new StoredDeadLetters(null, problem));
     }
 
     /** @param id the id of a dead letter or of its message; null for all dead letters of the listener */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DurableReport(
         List<ListenerRow> listeners,
-        List<StoredLetterRow> deadLetters,
+        List<StoredDeadLetterRow> deadLetters,
         @IsoText @Nullable Instant readAt,
         @Nullable String problem) {
 
@@ -62,7 +62,7 @@ public record DurableReport(
      * @param payload absent if data is hidden, and always absent in the {@code coordination} endpoint
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record StoredLetterRow(
+    public record StoredDeadLetterRow(
             String id,
             String subscriber,
             String topic,
@@ -73,8 +73,8 @@ public record DurableReport(
             @IsoText Instant at,
             @Nullable String payload) {
 
-        static StoredLetterRow of(StoredDeadLetter letter, boolean hideData) {
-            return new StoredLetterRow(
+        static StoredDeadLetterRow of(StoredDeadLetter letter, boolean hideData) {
+            return new StoredDeadLetterRow(
                     letter.id(),
                     letter.listener(),
                     letter.topic(),
@@ -86,16 +86,16 @@ public record DurableReport(
                     hideData ? null : new String(letter.payload().bytes(), StandardCharsets.UTF_8));
         }
 
-        StoredLetterRow shortened() {
+        StoredDeadLetterRow shortened() {
             return copyWith(ReportText.shortened(failure), payload == null ? null : ReportText.shortened(payload));
         }
 
-        StoredLetterRow withoutPayload() {
+        StoredDeadLetterRow withoutPayload() {
             return copyWith(failure, null);
         }
 
-        private StoredLetterRow copyWith(String newFailure, @Nullable String newPayload) {
-            return new StoredLetterRow(id, subscriber, topic, message, node, attempts, newFailure, at, newPayload);
+        private StoredDeadLetterRow copyWith(String newFailure, @Nullable String newPayload) {
+            return new StoredDeadLetterRow(id, subscriber, topic, message, node, attempts, newFailure, at, newPayload);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.coordination.spring.actuate;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.spring.actuate.DurableReport.ListenerRow;
-import io.coordination.spring.actuate.DurableReport.StoredLetterRow;
+import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
 import io.coordination.time.TimeSource;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class DurableView {
     private final boolean hideData;
     private final SharedQuery<Rows> rows;
 
-    private record Rows(List<ListenerRow> listeners, List<StoredLetterRow> letters) {}
+    private record Rows(List<ListenerRow> listeners, List<StoredDeadLetterRow> letters) {}
 
     /** @param hideData whether to omit payloads and exception messages */
     public DurableView(DurableListeners listeners, TimeSource time, boolean hideData) {
@@ -52,7 +52,7 @@ public final class DurableView {
                 fullReport.deadLetters().stream()
                         .filter(row -> MessagesView.isNamed(name, row.subscriber(), row.topic()))
                         .limit(maxRows)
-                        .map(StoredLetterRow::withoutPayload)
+                        .map(StoredDeadLetterRow::withoutPayload)
                         .toList(),
                 fullReport.readAt(),
                 fullReport.problem());
@@ -70,12 +70,12 @@ public final class DurableView {
         // A retired listener has no backlog, so it can only be found through its dead letters
         Stream<String> listenersOfOldestLetters = listeners.deadLetters(null, RETIRED_LISTENER_SCAN_LIMIT).stream()
                 .map(StoredDeadLetter::listener);
-        List<StoredLetterRow> letters = Stream.concat(listenersOfOldestLetters, registered)
+        List<StoredDeadLetterRow> letters = Stream.concat(listenersOfOldestLetters, registered)
                 .distinct()
                 .limit(MAX_LISTENERS_WITH_DEAD_LETTERS)
                 .flatMap(listener -> listeners.deadLetters(listener, DEAD_LETTERS_PER_LISTENER).stream())
-                .map(letter -> StoredLetterRow.of(letter, hideData).shortened())
-                .sorted(Comparator.comparing(StoredLetterRow::at))
+                .map(letter -> StoredDeadLetterRow.of(letter, hideData).shortened())
+                .sorted(Comparator.comparing(StoredDeadLetterRow::at))
                 .toList();
         return new Rows(backlogs, letters);
     }

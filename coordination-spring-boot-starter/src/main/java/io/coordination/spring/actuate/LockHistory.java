@@ -19,7 +19,7 @@ public final class LockHistory implements LockObserver {
     }
 
     public LockHistory(int capacity) {
-        leases = new RingBuffer<>(capacity, "lease");
+        leases = new RingBuffer<>(capacity);
     }
 
     @Override

@@ -28,8 +28,8 @@ public final class MessageHistory implements MessageObserver {
 
     public MessageHistory(TimeSource time, int capacity) {
         this.time = time;
-        this.deadLetters = new RingBuffer<>(capacity, "dead letter");
-        this.skipped = new RingBuffer<>(capacity, "gap");
+        this.deadLetters = new RingBuffer<>(capacity);
+        this.skipped = new RingBuffer<>(capacity);
     }
 
     @Override

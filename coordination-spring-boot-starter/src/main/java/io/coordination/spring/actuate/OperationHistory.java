@@ -21,7 +21,7 @@ public final class OperationHistory implements OperationObserver {
     }
 
     public OperationHistory(int capacity) {
-        operations = new RingBuffer<>(capacity, "operation");
+        operations = new RingBuffer<>(capacity);
     }
 
     @Override

@@ -11,11 +11,10 @@ public final class RingBuffer<T> {
     private final AtomicReferenceArray<Entry<T>> slots;
     private final AtomicLong next = new AtomicLong();
 
-    /** @param elementName what an element is called in error messages */
-    public RingBuffer(int capacity, String elementName) {
+    public RingBuffer(int capacity) {
         if (capacity < 1) {
             throw new IllegalArgumentException(
-                    "A history must keep at least one " + elementName + ", but its capacity was " + capacity + ".");
+                    "The capacity of a history must be at least 1, but was " + capacity + ".");
         }
         slots = new AtomicReferenceArray<>(capacity);
     }

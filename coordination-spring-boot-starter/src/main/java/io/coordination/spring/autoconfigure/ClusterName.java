@@ -8,9 +8,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Resolves the cluster name. Instances connect to each other only if they are in the same cluster. By default,
- * instances in a member list use the application name, and instances that discover each other use the name under which
- * they share their locks.
+ * Resolves the cluster name. Instances connect to each other only if they are in the same cluster. The default is the
+ * application name. With discovery, the lock namespace takes precedence: the Redis prefix or
+ * {@code coordination.jdbc.application}.
  */
 final class ClusterName {
     private static final Logger log = LoggerFactory.getLogger(ClusterName.class);

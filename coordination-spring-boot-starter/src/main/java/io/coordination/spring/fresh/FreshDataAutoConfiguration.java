@@ -43,7 +43,7 @@ public final class FreshDataAutoConfiguration {
     static class MyBatis {
 
         @Bean
-        MyBatisCacheClearer coordinationMyBatisSessions() {
+        MyBatisCacheClearer coordinationMyBatisCacheClearer() {
             return new MyBatisCacheClearer();
         }
     }

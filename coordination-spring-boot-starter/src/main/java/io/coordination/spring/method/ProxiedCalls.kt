@@ -11,8 +11,8 @@ import reactor.core.Disposable
 import reactor.util.context.Context
 
 /**
- * Runs the work with the coroutine context elements of this Reactor context. Before returning, waits until the calls to
- * other beans that the work has canceled have completed.
+ * Runs the work with the coroutine context elements of this Reactor context. If the work canceled any calls to other
+ * beans, waits for them to complete before returning.
  */
 internal suspend fun <T> Context.withElements(work: suspend (CoroutineContext) -> T): T {
     val calls = ProxiedCalls()

@@ -46,7 +46,7 @@ public final class ActivitySampler implements SmartLifecycle {
     private final Executor executor = Workers.onDemand("coordination-page-sampler");
     private final AtomicBoolean isQuerying = new AtomicBoolean();
     private final RingBuffer<Sample> samples =
-            new RingBuffer<>((int) Activity.STEP.multipliedBy(Activity.STEPS).dividedBy(INTERVAL) + 1, "sample");
+            new RingBuffer<>((int) Activity.STEP.multipliedBy(Activity.STEPS).dividedBy(INTERVAL) + 1);
 
     /** The stored backlog of each topic; null until it has been read from the database. */
     private volatile @Nullable Map<String, Long> storedBacklogs;

@@ -27,7 +27,7 @@ final class ContendedLocks {
         }
     }
 
-    private final RingBuffer<Minute> minutes = new RingBuffer<>(MINUTES, "minute");
+    private final RingBuffer<Minute> minutes = new RingBuffer<>(MINUTES);
     private volatile Minute current = new Minute();
 
     ContendedLocks() {

@@ -2,7 +2,7 @@ package io.coordination.spring.page;
 
 import io.coordination.spring.actuate.DurableReport;
 import io.coordination.spring.actuate.DurableReport.ListenerRow;
-import io.coordination.spring.actuate.DurableReport.StoredLetterRow;
+import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
 import java.time.Duration;
@@ -48,7 +48,7 @@ record DurableSection(
             List<Action> actions) {}
 
     /** @param node the instance on which the last attempt failed */
-    record StoredLetter(
+    record StoredDeadLetter(
             String node,
             String subscriber,
             String topic,
@@ -77,9 +77,9 @@ record DurableSection(
                                 retireAction(row))));
     }
 
-    Stream<StoredLetter> letters() {
+    Stream<StoredDeadLetter> letters() {
         return report.deadLetters().stream()
-                .map(letter -> new StoredLetter(
+                .map(letter -> new StoredDeadLetter(
                         letter.node(),
                         letter.subscriber(),
                         letter.topic(),
@@ -141,7 +141,7 @@ record DurableSection(
 
     private Stream<Problem> deadLetterProblems() {
         return report.listeners().stream().filter(row -> row.deadLetters() > 0).map(row -> {
-            Optional<StoredLetterRow> oldest = report.deadLetters().stream()
+            Optional<StoredDeadLetterRow> oldest = report.deadLetters().stream()
                     .filter(letter -> belongsTo(letter, row))
                     .findFirst();
             return new Problem(
@@ -158,12 +158,12 @@ record DurableSection(
     }
 
     private Stream<Problem> retiredListenerProblems() {
-        Map<String, StoredLetterRow> oldest = new LinkedHashMap<>();
+        Map<String, StoredDeadLetterRow> oldest = new LinkedHashMap<>();
         report.deadLetters().stream()
                 .filter(this::isRetired)
                 .forEach(letter -> oldest.putIfAbsent(letter.topic() + " " + letter.subscriber(), letter));
         return oldest.entrySet().stream().map(entry -> {
-            StoredLetterRow letter = entry.getValue();
+            StoredDeadLetterRow letter = entry.getValue();
             return new Problem(
                     "stored " + entry.getKey(),
                     "The retired listener " + letter.subscriber() + " has stored dead letters of " + letter.topic()
@@ -175,7 +175,7 @@ record DurableSection(
         });
     }
 
-    private static Map<String, String> details(StoredLetterRow letter) {
+    private static Map<String, String> details(StoredDeadLetterRow letter) {
         Map<String, String> details = new LinkedHashMap<>();
         details.put("Oldest message", letter.message() + ", after " + letter.attempts() + " attempts");
         details.put("Failed", letter.at() + " on " + letter.node());
@@ -183,11 +183,11 @@ record DurableSection(
         return details;
     }
 
-    private boolean isRetired(StoredLetterRow letter) {
+    private boolean isRetired(StoredDeadLetterRow letter) {
         return report.listeners().stream().noneMatch(row -> belongsTo(letter, row));
     }
 
-    private static boolean belongsTo(StoredLetterRow letter, ListenerRow row) {
+    private static boolean belongsTo(StoredDeadLetterRow letter, ListenerRow row) {
         return letter.topic().equals(row.topic()) && letter.subscriber().equals(row.listener());
     }
 

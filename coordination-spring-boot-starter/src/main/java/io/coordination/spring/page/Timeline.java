@@ -34,7 +34,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
     final ConcurrentNavigableMap<Long, RollbackReport> failedRollbacks = new ConcurrentSkipListMap<>();
 
     private final AtomicLong rollbackSequence = new AtomicLong();
-    private final RingBuffer<Entry> entries = new RingBuffer<>(CAPACITY, "event");
+    private final RingBuffer<Entry> entries = new RingBuffer<>(CAPACITY);
     private final PageSettings settings;
     private final TimeSource time;
 

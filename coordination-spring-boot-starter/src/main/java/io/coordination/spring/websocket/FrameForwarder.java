@@ -133,8 +133,8 @@ final class FrameForwarder {
         dropped.increment();
         if (!hasWarned.getAndSet(true)) {
             log.warn(
-                    "A frame for browsers was lost between instances: {} See the meter"
-                            + " coordination.websocket.frames for further losses.",
+                    "Dropped a WebSocket frame sent between instances: {} Further drops are only counted, in the"
+                            + " meter coordination.websocket.frames.",
                     reason);
         }
     }

@@ -35,7 +35,7 @@ class OperationHistoryTests {
     void zeroCapacityIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new OperationHistory(0))
-                .withMessage("A history must keep at least one operation, but its capacity was 0.");
+                .withMessage("The capacity of a history must be at least 1, but was 0.");
     }
 
     @Test

@@ -361,7 +361,7 @@ class CoordinationOperationsAutoConfigurationTests {
     static class CustomObserverConfiguration {
 
         @Bean
-        SettledOperationRecorder ended() {
+        SettledOperationRecorder settledOperationRecorder() {
             return new SettledOperationRecorder();
         }
     }

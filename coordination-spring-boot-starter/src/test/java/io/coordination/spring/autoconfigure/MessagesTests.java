@@ -100,7 +100,7 @@ class MessagesTests {
 
     @Test
     void deadLetterIsLoggedOnceAndPublishedAsEvent(CapturedOutput output) throws Exception {
-        MessageId id = publish("box-a", new Sale("cursed", 13));
+        MessageId id = publish("box-a", new Sale("poison", 13));
         publish("box-a", new Sale("A-12", 7));
 
         for (String node : Instances.VOTERS) {
@@ -111,7 +111,7 @@ class MessagesTests {
             DeadLetter letter = recorder.deadLetterEvents.get(0);
             assertThat(letter.id()).isEqualTo(id);
             assertThat(letter.attempts()).isEqualTo(2);
-            assertThat(letter.cause()).hasMessage("cursed");
+            assertThat(letter.cause()).hasMessage("poison");
             assertThat(recorder.handledDeadLetterIds).containsExactly(id);
         }
         assertThat(output.toString().lines().filter(line -> line.contains(" ERROR ") && line.contains(id.toString())))
@@ -120,7 +120,7 @@ class MessagesTests {
 
     @Test
     void deadLetterIsRedeliveredOnlyOnRequestingInstance() throws Exception {
-        publish("box-a", new Sale("cursed", 13));
+        publish("box-a", new Sale("poison", 13));
         await().until(() -> Instances.VOTERS.stream()
                 .allMatch(node -> recorder(node).deadLetterEvents.size() == 1));
 
@@ -187,14 +187,14 @@ class MessagesTests {
     static class Application {
 
         @Bean
-        MessageRecorder board(CrossInstanceSynchronizer messages) {
+        MessageRecorder recorder(CrossInstanceSynchronizer messages) {
             return new MessageRecorder(messages);
         }
 
         /** Depends on a bean that itself depends on the synchronizer. */
         @Bean
-        DeadLetters deadLetters(MessageRecorder board) {
-            return letter -> board.handledDeadLetterIds.add(letter.id());
+        DeadLetters deadLetters(MessageRecorder recorder) {
+            return letter -> recorder.handledDeadLetterIds.add(letter.id());
         }
     }
 
@@ -216,8 +216,8 @@ class MessagesTests {
 
         @CausalListener("sales")
         void onSale(Sale sale) {
-            if (sale.seat().equals("cursed")) {
-                throw new IllegalArgumentException("cursed");
+            if (sale.seat().equals("poison")) {
+                throw new IllegalArgumentException("poison");
             }
             sales.add(sale);
         }

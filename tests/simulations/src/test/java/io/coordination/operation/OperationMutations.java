@@ -103,7 +103,7 @@ final class OperationMutations {
                         ".* waits for .*",
                         Mutant.of(
                                 DependencyResolver.class,
-                                "pending.add(new SkipCause(edge.waiting(), next, next.cause(), next.ending()));",
+                                "pending.add(new SkipCause(edge.waiting(), next, next.cause(), next.completion()));",
                                 "")),
                 new Mutation(
                         "one finished dependency is enough to start",
