@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The list of other instances that this process links with, computed from the registry. Also determines whether this
- * process must not link, and how often it renews its registration. Performs no I/O.
+ * process may link, and how often it renews its registration. Performs no I/O.
  */
 final class Roster {
     /** Equal to the maximum number of links that one instance accepts. */

@@ -48,7 +48,7 @@ record DurableSection(
             List<Action> actions) {}
 
     /** @param node the instance on which the last attempt failed */
-    record StoredDeadLetter(
+    record DeadLetterEntry(
             String node,
             String subscriber,
             String topic,
@@ -77,9 +77,9 @@ record DurableSection(
                                 retireAction(row))));
     }
 
-    Stream<StoredDeadLetter> letters() {
+    Stream<DeadLetterEntry> letters() {
         return report.deadLetters().stream()
-                .map(letter -> new StoredDeadLetter(
+                .map(letter -> new DeadLetterEntry(
                         letter.node(),
                         letter.subscriber(),
                         letter.topic(),

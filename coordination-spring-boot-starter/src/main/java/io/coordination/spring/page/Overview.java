@@ -45,7 +45,7 @@ record Overview(
         ActivitySection.Charts charts,
         List<ActivitySection.ContendedLock> contendedLocks,
         List<DurableSection.Listener> durableListeners,
-        List<DurableSection.StoredDeadLetter> storedDeadLetters,
+        List<DurableSection.DeadLetterEntry> storedDeadLetters,
         @JsonInclude(JsonInclude.Include.NON_NULL) JournalSection.@Nullable Rows durableOperations,
         @JsonInclude(JsonInclude.Include.NON_NULL) JobSection.@Nullable Rows scheduledJobs)
         implements OperationResponseBody {
