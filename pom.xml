@@ -38,7 +38,8 @@
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <!-- Most code in tests runs only a few times: the optimizing compiler would take more time than it saves.
              Heap and metaspace start large: to grow them, a full collection stops the JVM for longer than a short lease lasts.
-             Huge pages, which only Linux has, a large symbol table and unverified bytecode together save an eighth of the time. -->
+             Huge pages, which only Linux has, and unverified bytecode together save a tenth of the time.
+             A large symbol table shortens the lookups of class loading and reflection. -->
         <test.bytecode>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.bytecode>
         <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms768m -Xmn256m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 ${test.bytecode} -Dspring.backgroundpreinitializer.ignore=true</argLine>
 

@@ -62,7 +62,7 @@ class ExploreTests {
      * Compares which requester can hold which token at which time, and which pairs of requester states are reachable.
      */
     @Test
-    @Tag("soak")
+    @Tag("system")
     void stateSetsMatchExhaustiveEnumeration() {
         ExhaustiveExplorer exhaustive = new ExhaustiveExplorer(NO_TICKS);
         exhaustive.run();
@@ -72,7 +72,7 @@ class ExploreTests {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("system")
     void reductionsPreserveAllObservableStates() {
         for (ExplorationBounds bounds :
                 List.of(SHORT_LEASE, SHORT_LEASE.withTicks(0).withRecoveryMode(Recovery.Mode.READ_OR_WAIT))) {

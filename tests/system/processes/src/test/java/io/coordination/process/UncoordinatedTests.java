@@ -1,6 +1,5 @@
 package io.coordination.process;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -10,7 +9,6 @@ import org.junit.jupiter.api.condition.OS;
 class UncoordinatedTests {
 
     @Test
-    @Tag("soak")
     void violationsAreDetectedWithLocalStores() {
         try (Cluster cluster =
                 new Cluster("uncoordinated", 1, "--coordination.store=local", "--process.guarded=false")) {
