@@ -392,6 +392,8 @@
                                 <exclude>*.internal</exclude>
                                 <!-- An attribute with a default breaks no program, but is reported as an abstract method -->
                                 <exclude>io.coordination.annotation.WithLock#permits()</exclude>
+                                <exclude>io.coordination.annotation.WithLock#fenced()</exclude>
+                                <exclude>io.coordination.annotation.SchedulerLock#fenced()</exclude>
                                 <exclude>io.coordination.annotation.SchedulerLock#key()</exclude>
                                 <exclude>io.coordination.annotation.SchedulerLock#retriesAfterCrash()</exclude>
                                 <exclude>io.coordination.annotation.SchedulerLock#catchUp()</exclude>

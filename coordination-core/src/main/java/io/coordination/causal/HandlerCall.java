@@ -2,6 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.causal.MessageObserver.DropReason;
 import io.coordination.causal.SyncMessage.Published;
+import io.coordination.causal.internal.HandlerInvocation;
 import io.coordination.channel.Body;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.RunningListener;
@@ -97,7 +98,10 @@ record HandlerCall(
             if (inbox == null) {
                 subscriber.handler().handle(message);
             } else if (!inbox.handleOnce(
-                    subscriber.name(), stableId, () -> subscriber.handler().handle(message))) {
+                    subscriber.name(),
+                    stableId,
+                    new HandlerInvocation(
+                            subscriber.handler(), () -> subscriber.handler().handle(message)))) {
                 observers.tell(observer -> observer.dropped(DropReason.DUPLICATE));
             }
             return null;

@@ -10,6 +10,7 @@ import io.coordination.causal.MessageId;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
+import io.coordination.causal.internal.HandlerInvocation;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
@@ -58,7 +59,7 @@ final class BroadcastFallback<T> implements MessageHandler<T>, Inbox {
 
     @Override
     public boolean handleOnce(String name, MessageId message, Handling handling) throws Exception {
-        return !isNeeded() || inbox().handleOnce(name, message, handling);
+        return !isNeeded() || inbox().handleOnce(name, message, new HandlerInvocation(subscriber.handler(), handling));
     }
 
     @Override

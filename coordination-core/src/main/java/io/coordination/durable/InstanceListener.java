@@ -10,6 +10,7 @@ import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.VectorClock;
+import io.coordination.causal.internal.HandlerInvocation;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.List;
@@ -215,7 +216,10 @@ final class InstanceListener<T> implements LogListener {
         // This instance may already have recorded a message from release 0.2 in its inbox, under the message's own id
         boolean hasOwnId = entry.redelivery() == null && Envelope.isDurable(entry.id());
         MessageId id = hasOwnId ? entry.id() : new MessageId(currentStartPoint.sender(), entry.position());
-        if (!inbox.handleOnce(invoker.name.name(), id, () -> invoker.call(message))) {
+        if (!inbox.handleOnce(
+                invoker.name.name(),
+                id,
+                new HandlerInvocation(invoker.subscriber.handler(), () -> invoker.call(message)))) {
             context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
         }
     }

@@ -5,6 +5,7 @@ import io.coordination.causal.MessageObserver.DropReason;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.VectorClock;
+import io.coordination.causal.internal.HandlerInvocation;
 import io.coordination.durable.Dispatcher.Call;
 import io.coordination.durable.Dispatcher.Outcome;
 import io.coordination.runtime.Outage;
@@ -182,10 +183,13 @@ final class SharedListener<T> implements LogListener {
         AtomicBoolean wasCalled = new AtomicBoolean();
         try {
             boolean wasClaimed = deliveries.handle(
-                    invoker.name, entry.position(), invoker.subscriber.options().timeout(), () -> {
+                    invoker.name,
+                    entry.position(),
+                    invoker.subscriber.options().timeout(),
+                    new HandlerInvocation(invoker.subscriber.handler(), () -> {
                         wasCalled.set(true);
                         invoker.call(message);
-                    });
+                    }));
             if (!wasClaimed) {
                 context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
                 return Outcome.LOST;

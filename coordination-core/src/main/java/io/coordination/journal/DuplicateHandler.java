@@ -28,9 +28,9 @@ record DuplicateHandler(
             if (earlierStepId == null) {
                 return null;
             }
-            StoredStep succeededStep = awaitEarlierCall(earlierStepId, intent);
-            if (succeededStep != null) {
-                return readStoredResult(succeededStep);
+            OperationInterceptor.Result earlierResult = awaitEarlierCall(earlierStepId, intent);
+            if (earlierResult != null) {
+                return earlierResult;
             }
         }
     }
@@ -51,10 +51,11 @@ record DuplicateHandler(
     }
 
     /**
-     * Waits for the earlier call with the same id. Returns its step once it has succeeded, or null once it has released
-     * the id.
+     * Waits for the earlier call with the same id. Returns its result once it has succeeded, or null once it has
+     * released the id.
      */
-    private @Nullable StoredStep awaitEarlierCall(String earlierStepId, Intent intent) throws InterruptedException {
+    private OperationInterceptor.@Nullable Result awaitEarlierCall(String earlierStepId, Intent intent)
+            throws InterruptedException {
         Duration backoff = INITIAL_BACKOFF;
         while (true) {
             if (call.context().isCancelled()) {
@@ -75,7 +76,13 @@ record DuplicateHandler(
                         null);
             }
             if (outcome == StoredAttempt.DuplicateOutcome.RESULT || attempt.hasSucceeded(earlierStepId)) {
-                return earlierAttempt.step(earlierStepId);
+                return readStoredResult(Objects.requireNonNull(earlierAttempt.step(earlierStepId))
+                        .end());
+            }
+            AttemptInTransaction waiting =
+                    components.owner().attemptsInTransactions.get(Intent.attemptIdOf(earlierStepId));
+            if (waiting != null && waiting.transaction().isOpenOnCallingThread()) {
+                return readResultInTransaction(waiting, Objects.requireNonNull(earlierAttempt.step(earlierStepId)));
             }
             if (!tryRecover(earlierAttempt)) {
                 if (call.options().whenDuplicate() != WhenDuplicate.JOIN
@@ -116,8 +123,19 @@ record DuplicateHandler(
         return isClosed;
     }
 
-    private OperationInterceptor.Result readStoredResult(StoredStep step) {
-        End end = step.end();
+    /** The earlier call ends only with this thread's transaction, so waiting for it would never end. */
+    private OperationInterceptor.Result readResultInTransaction(AttemptInTransaction earlier, StoredStep step) {
+        End result = earlier.findResult(step);
+        if (result == null) {
+            throw call.createDuplicateException("The operation " + call.id()
+                    + " was refused: an earlier call with this id belongs to a transaction of this thread that is still"
+                    + " open. That call has failed, was rolled back to a savepoint, or ran in an outer transaction."
+                    + " Repeat the call after that transaction has ended.");
+        }
+        return readStoredResult(result);
+    }
+
+    private OperationInterceptor.Result readStoredResult(@Nullable End end) {
         try {
             Object value = definition.readResult(end == null ? "" : end.result());
             components.owner().storedResultCount.increment();

@@ -135,6 +135,7 @@ final class DurableCall implements JournaledInterceptor {
 
     @Override
     public void recordSuccessIn(Journal.Transaction transaction, @Nullable Object result) {
+        flushEntitiesIn(result);
         if (isRoot) {
             outermostInterceptor.recordSuccessIn(transaction, result);
         } else if (ownTransaction == null) {
@@ -148,6 +149,24 @@ final class DurableCall implements JournaledInterceptor {
 
     @Override
     public Result afterBody(Result result) {
+        try {
+            if (result.failure() == null && call.isInTransaction()) {
+                flushEntitiesIn(result.value());
+            }
+        } catch (RuntimeException failure) {
+            return recordEnd(new Result(result.value(), failure));
+        }
+        return recordEnd(result);
+    }
+
+    /** A repeated call must get the answer of the first one, whose entities change when they are written. */
+    private void flushEntitiesIn(@Nullable Object result) {
+        if (hasBegun() && intent().hasId() && !call.isAsync()) {
+            components.journal().flushEntitiesIn(result);
+        }
+    }
+
+    private Result recordEnd(Result result) {
         if (isRoot) {
             return outermostInterceptor.afterBody(result);
         }

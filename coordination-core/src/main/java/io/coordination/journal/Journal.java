@@ -76,6 +76,16 @@ public interface Journal {
 
         /** {@return whether the work so far was rolled back to a savepoint} */
         boolean isRolledBackToSavepoint();
+
+        /** {@return whether the transaction cannot end while the calling thread waits} Any thread may call this. */
+        default boolean isOpenOnCallingThread() {
+            return false;
+        }
+
+        /** {@return whether the calling thread's work is still part of this transaction, and not of an inner one} */
+        default boolean isCurrent() {
+            return false;
+        }
     }
 
     /**
@@ -116,6 +126,12 @@ public interface Journal {
     /** {@return the calling thread's transaction on any database, or null if there is none} */
     @Nullable
     Transaction transaction();
+
+    /**
+     * Writes the pending changes of the calling thread's transaction if the result contains entities, whose versions
+     * and timestamps change at that moment.
+     */
+    default void flushEntitiesIn(@Nullable Object result) {}
 
     /** {@return a consistent snapshot of a step and its end record, or null if the step does not exist} */
     @Nullable

@@ -126,6 +126,10 @@ final class OutermostInterceptor implements JournaledInterceptor {
         if (enclosingTransaction != null) {
             // Check again before the commit, because the caller may catch the exception thrown here
             enclosingTransaction.beforeCommit(attempt::ensureNotAborted);
+            components
+                    .owner()
+                    .attemptsInTransactions
+                    .put(attempt.id, new AttemptInTransaction(enclosingTransaction, null));
         }
         if (result.failure() != null || call.context().isCancelled()) {
             return result;
@@ -142,6 +146,11 @@ final class OutermostInterceptor implements JournaledInterceptor {
         } else {
             recordSuccessWithoutTransaction(success);
         }
+        components
+                .owner()
+                .attemptsInTransactions
+                .computeIfPresent(
+                        attempt.id, (id, waiting) -> new AttemptInTransaction(waiting.transaction(), success));
         return result;
     }
 
@@ -214,6 +223,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
 
     @Override
     public void onEnded() {
+        components.owner().attemptsInTransactions.remove(attempt.id);
         try {
             components
                     .attemptCloser()

@@ -39,6 +39,9 @@ final class Owner {
      */
     final Set<Consumer<String>> waitersInTransactions = ConcurrentHashMap.newKeySet();
 
+    /** The attempts that wait for their callers' transactions, by id. */
+    final Map<String, AttemptInTransaction> attemptsInTransactions = new ConcurrentHashMap<>();
+
     private final JournalContext context;
     private final OwnerLease lease;
     private final SerialTask heartbeat;

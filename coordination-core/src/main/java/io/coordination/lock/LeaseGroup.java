@@ -115,7 +115,8 @@ final class LeaseGroup implements Lease {
 
     @Override
     public LeaseFrame enter() {
-        throwIfLost();
+        ensureHeld();
+        LeaseHandle.prepareThreadFor(this);
         Deque<LeaseFrame> frames = new ArrayDeque<>();
         try {
             for (Lease lease : leases) {

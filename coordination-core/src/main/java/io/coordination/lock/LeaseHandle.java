@@ -6,6 +6,8 @@ import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -81,8 +83,28 @@ final class LeaseHandle implements Lease {
     }
 
     static Lease prepareThreadFor(Lease lease) {
-        forEach(lease, LeaseHandle::prepareCallingThread);
+        if (lease instanceof LeaseHandle handle) {
+            handle.prepareCallingThread();
+            return lease;
+        }
+        // Fence all resources at once, and before any listener reads
+        List<LeaseHandle> handles = new ArrayList<>();
+        forEach(lease, handles::add);
+        if (!handles.isEmpty()) {
+            handles.get(0)
+                    .manager
+                    .workListeners
+                    .fence(handles.stream()
+                            .filter(LeaseHandle::isFenced)
+                            .map(Lease.class::cast)
+                            .toList());
+        }
+        handles.forEach(LeaseHandle::prepareCallingThread);
         return lease;
+    }
+
+    boolean isFenced() {
+        return grant.waiter.options.fenced();
     }
 
     @Override
@@ -278,6 +300,9 @@ final class LeaseHandle implements Lease {
     }
 
     private void prepareCallingThread() {
+        if (isFenced()) {
+            manager.workListeners.fence(List.of(this));
+        }
         manager.workListeners.beforeWork(this, grant.grantedAt.nanos());
     }
 
@@ -287,6 +312,9 @@ final class LeaseHandle implements Lease {
         // A permit may be granted before its caller has started to block
         grant.waiter.thread = RunningBody.thread();
         grant.isFrameless = true;
+        if (isFenced()) {
+            manager.frames.addFrameless(this);
+        }
     }
 
     /** Returns true if this call closed the last handle of the grant. */

@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.Internal;
 import io.coordination.ProcessId;
+import io.coordination.lock.internal.FencingListener;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.HybridClock;
@@ -28,6 +29,9 @@ public final class LockManagerBuilder {
     private @Nullable LeaseStore configuredStore;
     final List<LockObserver> observers = new ArrayList<>();
     final List<LockedWorkListener> workListeners = new ArrayList<>();
+
+    @Nullable
+    FencingListener fencing;
 
     @Nullable
     LeaseGuard guard;
@@ -138,6 +142,17 @@ public final class LockManagerBuilder {
     /** Adds an observer; may be called several times. */
     public LockManagerBuilder observer(LockObserver value) {
         observers.add(Objects.requireNonNull(value, "observer"));
+        return this;
+    }
+
+    /**
+     * Sets the listener that fences transactions.
+     *
+     * @hidden
+     */
+    @Internal
+    public LockManagerBuilder fencing(FencingListener value) {
+        fencing = Objects.requireNonNull(value, "fencing");
         return this;
     }
 

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     store, it is kept for at most one lease duration after the holder has terminated; default zero
  * @param permits the maximum number of concurrent holders across all instances; from 1 to {@value #MAXIMUM_PERMITS},
  *     default 1
+ * @param fenced whether the Spring Boot starter fences the database transactions under the lease, so that a holder that
+ *     pauses past its lease cannot overwrite the work of the next one; default false
  */
 public record LockOptions(
         Duration lease,
@@ -29,7 +31,8 @@ public record LockOptions(
         OnLost onLost,
         boolean renew,
         Duration minimumHold,
-        int permits) {
+        int permits,
+        boolean fenced) {
 
     /** The maximum value of any duration option. */
     public static final Duration LONGEST = Duration.ofDays(365);
@@ -77,7 +80,21 @@ public record LockOptions(
         }
     }
 
-    /** Creates options with one permit. */
+    /** Creates options without fencing. */
+    public LockOptions(
+            Duration lease,
+            @Nullable Duration waitAtMost,
+            Duration retryInterval,
+            int maxRetries,
+            Duration maximumHold,
+            OnLost onLost,
+            boolean renew,
+            Duration minimumHold,
+            int permits) {
+        this(lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits, false);
+    }
+
+    /** Creates options with one permit and without fencing. */
     public LockOptions(
             Duration lease,
             @Nullable Duration waitAtMost,
@@ -97,46 +114,52 @@ public record LockOptions(
 
     public LockOptions withLease(Duration value) {
         return new LockOptions(
-                value, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits);
+                value, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits, fenced);
     }
 
     public LockOptions withWaitAtMost(@Nullable Duration value) {
         return new LockOptions(
-                lease, value, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits);
+                lease, value, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits, fenced);
     }
 
     public LockOptions withRetryInterval(Duration value) {
-        return new LockOptions(lease, waitAtMost, value, maxRetries, maximumHold, onLost, renew, minimumHold, permits);
+        return new LockOptions(
+                lease, waitAtMost, value, maxRetries, maximumHold, onLost, renew, minimumHold, permits, fenced);
     }
 
     public LockOptions withMaxRetries(int value) {
         return new LockOptions(
-                lease, waitAtMost, retryInterval, value, maximumHold, onLost, renew, minimumHold, permits);
+                lease, waitAtMost, retryInterval, value, maximumHold, onLost, renew, minimumHold, permits, fenced);
     }
 
     public LockOptions withMaximumHold(Duration value) {
         return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, value, onLost, renew, minimumHold, permits);
+                lease, waitAtMost, retryInterval, maxRetries, value, onLost, renew, minimumHold, permits, fenced);
     }
 
     public LockOptions withOnLost(OnLost value) {
         return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, maximumHold, value, renew, minimumHold, permits);
+                lease, waitAtMost, retryInterval, maxRetries, maximumHold, value, renew, minimumHold, permits, fenced);
     }
 
     public LockOptions withRenew(boolean value) {
         return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, value, minimumHold, permits);
+                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, value, minimumHold, permits, fenced);
     }
 
     public LockOptions withMinimumHold(Duration value) {
         return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, value, permits);
+                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, value, permits, fenced);
     }
 
     public LockOptions withPermits(int value) {
         return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, value);
+                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, value, fenced);
+    }
+
+    public LockOptions withFenced(boolean value) {
+        return new LockOptions(
+                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits, value);
     }
 
     /** Returns the maximum time for which a lease is held while its holder is still running. */

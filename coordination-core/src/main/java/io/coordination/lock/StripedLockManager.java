@@ -77,9 +77,12 @@ final class StripedLockManager implements DistributedLockManager {
                 time,
                 this::stripe,
                 frames,
-                new WorkListeners(builder.workListeners, time),
+                new WorkListeners(builder.workListeners, builder.fencing, time),
                 new HoldLimit(maxLease),
                 this::toAsyncCallback);
+        if (builder.fencing != null) {
+            builder.fencing.connect(frames::fencedLeases);
+        }
         this.alarm = new Alarm(scheduler, this::tick);
         this.blockedHolders =
                 new BlockedHolders(time, scheduler, resource -> stripe(resource).read(resource, ResourceLock::held));

@@ -1,7 +1,11 @@
 package io.coordination.lock;
 
 import io.coordination.runtime.RunningBody;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,6 +38,18 @@ final class ThreadFrames {
         int handleCount;
 
         final AtomicInteger closedHandles = new AtomicInteger();
+
+        /**
+         * The fenced handles that this thread has acquired by blocking. They count until they are closed or entered.
+         */
+        final List<LeaseHandle> frameless = new ArrayList<>(0);
+
+        int framelessAfterLastCleanup;
+
+        void removeEndedFrameless() {
+            frameless.removeIf(lease -> lease.isClosed() || !lease.grant().isFrameless);
+            framelessAfterLastCleanup = frameless.size();
+        }
     }
 
     LeaseFrame push(LeaseHandle lease, OnLost onLost) {
@@ -68,6 +84,35 @@ final class ThreadFrames {
         FrameStack frames = stacks.get();
         frames.handleCount++;
         return frames.closedHandles;
+    }
+
+    void addFrameless(LeaseHandle lease) {
+        FrameStack frames = stacks.get();
+        if (frames.frameless.size() > 2 * frames.framelessAfterLastCleanup) {
+            frames.removeEndedFrameless();
+        }
+        frames.frameless.add(lease);
+    }
+
+    /** Returns the open fenced leases of the calling thread: one handle for each resource, oldest first. */
+    List<Lease> fencedLeases() {
+        FrameStack frames = stacks.get();
+        if (frames.innermost == null && frames.frameless.isEmpty()) {
+            return List.of();
+        }
+        frames.removeEndedFrameless();
+        Map<Resource, Lease> newestFirst = new LinkedHashMap<>();
+        for (Frame frame = frames.innermost; frame != null; frame = frame.outer) {
+            if (frame.lease.isFenced() && !frame.lease.isClosed()) {
+                newestFirst.putIfAbsent(frame.lease.resource(), frame.lease);
+            }
+        }
+        List<Lease> leases = new ArrayList<>(newestFirst.values());
+        Collections.reverse(leases);
+        frames.frameless.stream()
+                .filter(lease -> !newestFirst.containsKey(lease.resource()))
+                .forEach(leases::add);
+        return leases;
     }
 
     /** Returns false if the calling thread holds no lease and therefore cannot be part of a deadlock. */

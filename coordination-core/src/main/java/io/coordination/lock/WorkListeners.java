@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.FencingListener;
 import io.coordination.time.TimeSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkListeners {
 
     private final List<LockedWorkListener> listeners;
+    private final @Nullable FencingListener fencing;
     private final TimeSource time;
     private final ThreadLocal<LastCall> lastCall = ThreadLocal.withInitial(LastCall::new);
 
@@ -22,9 +24,17 @@ final class WorkListeners {
         FencingToken token;
     }
 
-    WorkListeners(List<LockedWorkListener> listeners, TimeSource time) {
+    WorkListeners(List<LockedWorkListener> listeners, @Nullable FencingListener fencing, TimeSource time) {
+        this.fencing = fencing;
         this.listeners = List.copyOf(listeners);
         this.time = time;
+    }
+
+    /** Not skipped for re-entry, because the thread may be in another transaction by then. */
+    void fence(List<Lease> leases) {
+        if (fencing != null && !leases.isEmpty()) {
+            fencing.beforeWork(leases);
+        }
     }
 
     void beforeWork(Lease lease, long grantedAt) {

@@ -240,6 +240,16 @@ public final class Operation<T extends @Nullable Object> {
         return optionsCustomizer == null ? defaults : optionsCustomizer.apply(defaults);
     }
 
+    /**
+     * {@return whether the operation has a rollback that only this process knows of}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasRollbackInMemory() {
+        return rollback != null && interceptor == null;
+    }
+
     /** Returns the result, or the stage that completes with it if the operation {@link #isAsync}. */
     @Nullable
     Object run(OperationContext context) throws Exception {

@@ -377,8 +377,13 @@ final class SharedState<S, E> {
     }
 
     private WriteOutcome rejectedOutcome(StoredState next) throws Exception {
-        StoredState stored = next.token() == 0 ? null : store.load(machine, key);
-        return stored != null && stored.token() > next.token()
+        StoredState stored = next.token() == 0 && store.isInTransaction() ? null : store.load(machine, key);
+        if (stored != null && isResultOf(next, stored)) {
+            // The driver has sent the write again after a lost reply
+            lastKnownState = stored;
+            return WriteOutcome.WRITTEN;
+        }
+        return stored != null && next.token() != 0 && stored.token() > next.token()
                 ? new WriteOutcome(TransitionStatus.FENCED, null)
                 : WriteOutcome.CONFLICT;
     }
@@ -386,10 +391,7 @@ final class SharedState<S, E> {
     /** Determines whether an unconfirmed write is the write that changed the state. */
     private WriteOutcome resolveOutcome(StoredState next) throws Exception {
         StoredState stored = store.load(machine, key);
-        if (stored != null
-                && (stored.stamp().equals(next.stamp())
-                        || stored.transition().equals(next.transition())
-                                && next.version() > lastKnownState.version())) {
+        if (stored != null && isResultOf(next, stored)) {
             lastKnownState = stored;
             return WriteOutcome.WRITTEN;
         }
@@ -398,6 +400,11 @@ final class SharedState<S, E> {
                         TransitionStatus.UNKNOWN,
                         new SharedStateException("Other instances have changed " + name() + " in the meantime."))
                 : WriteOutcome.CONFLICT;
+    }
+
+    private boolean isResultOf(StoredState write, StoredState stored) {
+        return stored.stamp().equals(write.stamp())
+                || stored.transition().equals(write.transition()) && write.version() > lastKnownState.version();
     }
 
     private StoredState withPending(@Nullable Pending change) {

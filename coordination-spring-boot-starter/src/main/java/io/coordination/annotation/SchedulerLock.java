@@ -65,4 +65,8 @@ public @interface SchedulerLock {
      */
     @AliasFor(annotation = WithLock.class)
     OnStoreFailure[] onStoreFailure() default OnStoreFailure.SKIP;
+
+    /** {@return an alias for {@link WithLock#fenced()}} */
+    @AliasFor(annotation = WithLock.class)
+    boolean[] fenced() default {};
 }

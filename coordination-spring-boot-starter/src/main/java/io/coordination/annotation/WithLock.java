@@ -124,6 +124,14 @@ public @interface WithLock {
      */
     int permits() default 1;
 
+    /**
+     * {@return whether the database transactions under the lock are fenced; a single value, or empty for the default} A
+     * fenced transaction loses no update, even if its instance pauses until another one has the lock. This applies to
+     * read-write JDBC and JPA transactions that begin under the lock, or in which it is acquired. The default is true
+     * with {@code coordination.defaults=v2}.
+     */
+    boolean[] fenced() default {};
+
     /** Container for repeated annotations, added implicitly by the compiler. */
     @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
     @Retention(RetentionPolicy.RUNTIME)

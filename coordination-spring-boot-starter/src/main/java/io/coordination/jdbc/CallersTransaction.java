@@ -1,25 +1,34 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.transaction.support.ResourceHolderSupport;
-import org.springframework.transaction.support.ResourceHolderSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
- * The calling thread's transaction on a data source. This is the only class that decides whether a statement
- * participates in that transaction.
+ * Runs statements on a data source, in the calling thread's {@link ThreadTransaction} or outside it.
  *
- * <p>The transaction belongs to the caller: this class never commits it, rolls it back or retries a statement in it,
- * and all exceptions propagate to the caller.
+ * <p>The transaction belongs to the caller: this class never ends it early or retries a statement in it, and all
+ * exceptions propagate to the caller.
  */
 final class CallersTransaction {
+
+    /**
+     * When PostgreSQL plans a statement. A plan that is cached while a table is small would keep scanning that table.
+     */
+    enum Planning {
+        CACHED,
+        EACH_TIME
+    }
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
@@ -35,6 +44,13 @@ final class CallersTransaction {
 
     DataSource dataSource() {
         return dataSource;
+    }
+
+    /** Compares as Spring does when it binds a connection, so proxies count as their targets. */
+    boolean uses(DataSource other) {
+        return TransactionSynchronizationUtils.unwrapResourceIfNecessary(dataSource)
+                .equals(TransactionSynchronizationUtils.unwrapResourceIfNecessary(
+                        KnownDataSources.unwrapTransactionAwareProxy(other)));
     }
 
     /** Runs statements in this transaction, with a temporary network timeout on its connection. */
@@ -56,18 +72,20 @@ final class CallersTransaction {
         });
     }
 
-    /** Whether the thread's writes are currently committed or rolled back with this transaction. */
-    boolean isActive() {
-        return isAnyActive() && (hasBegun(dataSource) || isEnlisted());
+    /**
+     * Returns the transaction with which the thread's writes are committed or rolled back, or null if there is none.
+     */
+    @Nullable
+    ThreadTransaction find() {
+        return ThreadTransaction.on(dataSource);
     }
 
-    /** Whether the thread has an active transaction on any data source. */
-    boolean isAnyActive() {
-        // Spring clears only the synchronizations before it calls afterCompletion
-        return TransactionSynchronizationManager.isActualTransactionActive()
-                && TransactionSynchronizationManager.isSynchronizationActive()
-                && !(TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder connection
-                        && EndedTransactions.hasEnded(connection));
+    ThreadTransaction require() {
+        return Objects.requireNonNull(find(), "The transaction has ended.");
+    }
+
+    boolean isActive() {
+        return find() != null;
     }
 
     /**
@@ -75,62 +93,52 @@ final class CallersTransaction {
      * the callback runs immediately.
      */
     void afterCompletion(Consumer<Boolean> callback) {
-        if (isActive()) {
-            Runnable unused = TransactionOutcome.addListener(callback);
-        } else {
+        ThreadTransaction transaction = find();
+        if (transaction == null) {
             callback.accept(true);
+        } else {
+            TransactionOutcome.addListener(
+                    transaction, status -> callback.accept(status == TransactionOutcome.Status.COMMITTED));
         }
     }
 
     /**
-     * Whether a transaction manager has begun a transaction on the data source. The JDBC manager marks its connection.
-     * The JPA manager binds a connection that is not synchronized with the transaction, whereas connections that Spring
-     * binds during another manager's transaction are synchronized.
+     * Schedules a statement to be sent together with the commit. If it fails, the server skips the commit. Returns
+     * false if the caller must run the statement itself.
+     *
+     * @param wrapper runs the statement and the commit, or throws
      */
-    private static boolean hasBegun(DataSource dataSource) {
-        var manager = new DataSourceTransactionManager(dataSource) {
-
-            private static final long serialVersionUID = 1L;
-
-            boolean hasBegun() {
-                return isExistingTransaction(doGetTransaction());
-            }
-        };
-        return manager.hasBegun()
-                || TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder connection
-                        && !connection.isSynchronizedWithTransaction();
+    boolean sendWithCommit(Sql statement, Planning planning, Consumer<Runnable> wrapper) {
+        return runInside(template -> Dialect.of(template).canPipeline(template))
+                && require()
+                        .commitWith(
+                                () -> wrapper.accept(() -> runInside(template -> runAndCommit(statement, planning))));
     }
 
-    /** Whether this is a JTA transaction, in which every connection is enlisted. */
-    private boolean isEnlisted() {
-        return !isSingleResourceTransaction()
-                && Boolean.FALSE.equals(jdbc.execute((Connection connection) -> {
-                    // Some pools enlist a connection only when its first statement is created
-                    connection.createStatement().close();
-                    return connection.getAutoCommit();
-                }));
+    private boolean runAndCommit(Sql statement, Planning planning) {
+        return Boolean.TRUE.equals(jdbc.execute(statement.text() + "; commit", (PreparedStatement pipelined) -> {
+            if (planning == Planning.EACH_TIME) {
+                PostgresDialect.forceReplanning(pipelined);
+            }
+            new ArgumentPreparedStatementSetter(statement.values()).setValues(pipelined);
+            return pipelined.execute();
+        }));
     }
 
     /**
-     * Whether the thread's transaction covers a single resource. A single-resource transaction manager binds its
-     * resource without a synchronization. JTA binds no resource, and resources that are bound later have a
-     * synchronization.
+     * Like {@link #sendWithCommit}, for an update or delete that must change the given number of rows. Otherwise the
+     * transaction is rolled back with the given exception.
      */
-    private static boolean isSingleResourceTransaction() {
-        int synchronizedResources = 0;
-        for (var resource : TransactionSynchronizationManager.getResourceMap().entrySet()) {
-            if (resource.getKey() instanceof DataSource other && hasBegun(other)) {
-                return true;
+    boolean requireWithCommit(Sql change, Planning planning, int rows, Supplier<RuntimeException> failure) {
+        Sql checked = new Sql("with changed as (")
+                .add(change)
+                .add(" returning 1) select 1 / cast(count(*) = " + rows + " as integer) from changed");
+        return sendWithCommit(checked, planning, commit -> {
+            try {
+                commit.run();
+            } catch (RuntimeException refusal) {
+                throw SqlErrors.isDivisionByZero(refusal) ? failure.get() : refusal;
             }
-            if (resource.getValue() instanceof ResourceHolderSupport holder
-                    && !(holder instanceof ConnectionHolder)
-                    && holder.isSynchronizedWithTransaction()) {
-                synchronizedResources++;
-            }
-        }
-        return synchronizedResources
-                > TransactionSynchronizationManager.getSynchronizations().stream()
-                        .filter(ResourceHolderSynchronization.class::isInstance)
-                        .count();
+        });
     }
 }

@@ -110,6 +110,15 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
                         reason));
     }
 
+    /** Creates connections for fenced locks, which work without them at the cost of a round trip. */
+    static DedicatedConnections forFences(DataSource applicationDataSource, FenceTable table) {
+        return new DedicatedConnections(
+                applicationDataSource,
+                table.name(),
+                dialect -> null,
+                reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
+    }
+
     /**
      * Opens a connection that the caller may keep. Falls back to the application's pool if no dedicated connection can
      * be opened.
@@ -201,6 +210,27 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         }
     }
 
+    /**
+     * Like the check in {@link #isUsable}, with a connection that the caller has borrowed already, so it works while
+     * the pool is exhausted. A difference proves nothing, because the caller may have chosen a tenant.
+     */
+    void verifyAgainst(Connection borrowed) {
+        try (Connection dedicated = open()) {
+            Destination expected = new Destination(urlOf(borrowed), borrowed.getCatalog(), borrowed.getSchema(), true);
+            if (readDestination(dedicated).equals(expected)) {
+                isUsable = true;
+            }
+        } catch (SQLException failure) {
+            log.debug("Could not compare a dedicated connection with one of the pool", failure);
+        }
+    }
+
+    /** Strips the parameters, which may include the starter's timeouts. */
+    static String urlOf(Connection connection) throws SQLException {
+        String url = String.valueOf(connection.getMetaData().getURL());
+        return url.contains("?") ? url.substring(0, url.indexOf('?')) : url;
+    }
+
     private void fallBack(String reason) {
         nextCheckAt = System.nanoTime() + CHECK_INTERVAL;
         isUsable = false;
@@ -212,9 +242,8 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     private Destination readDestination(Connection connection) throws SQLException {
         int previousTimeout = NetworkTimeout.setTimeout(connection, CHECK_TIMEOUT_MILLIS);
         try {
-            // Strip the URL parameters, which may include our timeouts
-            String url = String.valueOf(connection.getMetaData().getURL()).replaceFirst("\\?.*", "");
-            return new Destination(url, connection.getCatalog(), connection.getSchema(), hasTable(connection));
+            return new Destination(
+                    urlOf(connection), connection.getCatalog(), connection.getSchema(), hasTable(connection));
         } finally {
             if (!connection.isClosed() && !connection.getAutoCommit()) {
                 connection.rollback();

@@ -229,11 +229,6 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
 
     // ---- the caller's transaction
 
-    /** Whether a transaction rejects all further statements after one has failed. */
-    default boolean abortsTransactionOnError() {
-        return false;
-    }
-
     /** Updates rows by key, using a query plan for the current table size. Returns the row count. */
     default int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
         return jdbc.update(sql.text(), sql.values());
@@ -267,5 +262,37 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
             }
             return false;
         }
+    }
+
+    // ---- fenced locks
+
+    /** Returns the name of a table together with the schema in which the connection finds it. */
+    default String qualify(JdbcOperations jdbc, String table) {
+        return table;
+    }
+
+    /**
+     * Raises several marks in one statement outside any transaction, without waiting for locked rows. Returns the ids
+     * of those that were stored. Only for a database that {@linkplain #canPipeline can pipeline}.
+     */
+    default List<String> raiseHighWaterMarks(JdbcOperations jdbc, List<HighWaterMarkUpdate> marks) {
+        return List.of();
+    }
+
+    /**
+     * Waits for a lock of the database that needs no table. Returns false if the database has no such locks.
+     *
+     * @param digest 64 hexadecimal digits that name the lock
+     */
+    default boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
+        return false;
+    }
+
+    /**
+     * Returns a statement with one parameter that releases such a lock, or null if the end of the transaction does
+     * that.
+     */
+    default @Nullable Sql releaseAdvisoryLock(String digest) {
+        return null;
     }
 }

@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcOperations;
 
@@ -11,6 +12,21 @@ import org.springframework.jdbc.core.JdbcOperations;
  * @param operator {@code <} or {@code <=}: the comparison that must hold between the stored number and its replacement
  */
 record HighWaterMarkUpdate(String table, List<String> columns, List<Object> values, String operator) {
+
+    /** An optional column that rises with each update; see {@link FenceRows}. */
+    static final String USED_AT = "used_at";
+
+    HighWaterMarkUpdate withUsedAt(long millis) {
+        List<String> allColumns = new ArrayList<>(columns);
+        List<Object> allValues = new ArrayList<>(values);
+        allColumns.add(1, USED_AT);
+        allValues.add(1, millis);
+        return new HighWaterMarkUpdate(table, allColumns, allValues, operator);
+    }
+
+    String id() {
+        return (String) values.get(0);
+    }
 
     String column() {
         return columns.get(columns.size() - 1);
@@ -30,10 +46,25 @@ record HighWaterMarkUpdate(String table, List<String> columns, List<Object> valu
                 + "?, ".repeat(values.size() - 1) + number + ")";
     }
 
+    /**
+     * Returns the further assignment that raises {@link #USED_AT}, or an empty string.
+     *
+     * @param stored the qualifier for columns of the stored row
+     * @param inserted the SQL expression for the new value
+     */
+    String usedAtAssignment(String stored, String inserted) {
+        return columns.contains(USED_AT)
+                ? ", used_at = greatest(coalesce(" + stored + "used_at, 0) + 1, " + inserted + ")"
+                : "";
+    }
+
     boolean update(JdbcOperations jdbc) {
-        String sql =
-                "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + operator + " ?";
-        return jdbc.update(sql, number(), values.get(0), number()) == 1;
+        Sql sql = new Sql("update " + table + " set " + column() + " = ?", number());
+        if (columns.contains(USED_AT)) {
+            sql.add(usedAtAssignment("", "cast(? as bigint)"), values.get(1));
+        }
+        sql.add(" where id = ? and " + column() + " " + operator + " ?", id(), number());
+        return jdbc.update(sql.text(), sql.values()) == 1;
     }
 
     /** Returns the stored number, or an empty list if the row does not exist. */
@@ -41,6 +72,13 @@ record HighWaterMarkUpdate(String table, List<String> columns, List<Object> valu
         return jdbc.query(
                 "select " + column() + " from " + table + " where id = ?" + lockClause,
                 (row, index) -> row.getLong(1),
-                values.get(0));
+                id());
+    }
+
+    /**
+     * Whether the number is still stored. The database may have rolled it back after an error that the caller caught.
+     */
+    boolean isStored(JdbcOperations jdbc) {
+        return readStoredNumber(jdbc, " for update").contains(number());
     }
 }

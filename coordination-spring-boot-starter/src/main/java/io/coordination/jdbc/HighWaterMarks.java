@@ -1,9 +1,11 @@
 package io.coordination.jdbc;
 
+import io.coordination.TransactionAbortedException;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,10 @@ final class HighWaterMarks {
                 .orElseGet(() -> candidates.iterator().next());
     }
 
+    boolean isStoredIn(DataSource dataSource) {
+        return transaction.uses(dataSource);
+    }
+
     boolean isInTransaction() {
         return transaction.isActive();
     }
@@ -82,7 +88,8 @@ final class HighWaterMarks {
     }
 
     /**
-     * Stores a number if the comparison with the stored number allows it.
+     * Stores a number if the comparison with the stored number allows it. The transaction then commits only with that
+     * number.
      *
      * @param errorPrefix the start of any exception message
      * @return whether the number was stored
@@ -90,30 +97,39 @@ final class HighWaterMarks {
      *     missing
      */
     boolean raise(List<String> key, long number, String errorPrefix) {
-        if (!isInTransaction()) {
-            String reason = transaction.isAnyActive()
+        ThreadTransaction open = transaction.find();
+        if (open == null) {
+            String reason = ThreadTransaction.open() != null
                     ? "the active transaction does not use the " + layout.featureName() + "'s data source"
                     : "no transaction is active";
             throw new IllegalStateException(errorPrefix + ": " + reason + ". " + layout.advice());
         }
         try {
-            return run(jdbc -> format(jdbc).dialect().raiseHighWaterMark(jdbc, createUpdate(jdbc, key, number)));
+            HighWaterMarkUpdate update = run(jdbc ->
+                    format(jdbc).toUpdate(table(), layout.keys(), key, layout.number(), number, layout.comparison()));
+            boolean isRaised = run(jdbc -> format(jdbc).dialect().raiseHighWaterMark(jdbc, update));
+            if (isRaised) {
+                open.watch(update.id(), () -> run(update::isStored));
+            }
+            return isRaised;
         } catch (DataAccessException e) {
             throw layout.table().translateFailure(e, errorPrefix + ": ");
         }
     }
 
-    private HighWaterMarkUpdate createUpdate(JdbcTemplate jdbc, List<String> key, long number) {
-        TableFormat tableFormat = format(jdbc);
-        List<String> columns = new ArrayList<>(List.of("id"));
-        columns.addAll(tableFormat.withApplicationPrefix("application", layout.keys()));
-        columns.add(layout.number());
-        List<Object> values = new ArrayList<>(List.of(tableFormat.id(key)));
-        tableFormat
-                .withApplicationPrefix(tableFormat.application(), key)
-                .forEach(text -> values.add(tableFormat.replaceUnsupportedCharacters(text)));
-        values.add(number);
-        return new HighWaterMarkUpdate(table(), columns, values, layout.comparison());
+    /**
+     * Makes the commit fail unless the number is still stored, where that takes no round trip. This notices a rollback
+     * that the application itself has sent, after which PostgreSQL reports an intact transaction.
+     */
+    void confirmWithCommit(List<String> key, long number) {
+        Sql confirmation = new Sql(
+                "update %1$s set %2$s = %2$s where id = ? and %2$s >= ?".formatted(table(), layout.number()),
+                run(this::format).id(key),
+                number);
+        Objects.requireNonNull(transaction.find()).beforeCommit(() -> {
+            boolean unused = transaction.requireWithCommit(
+                    confirmation, CallersTransaction.Planning.CACHED, 1, () -> new TransactionAbortedException(""));
+        });
     }
 
     /** Like {@link #raise}, but in a new transaction that waits at most {@code timeout} for other transactions. */
@@ -125,15 +141,6 @@ final class HighWaterMarks {
         template.executeWithoutResult(status -> {
             boolean unused = raise(key, number, errorPrefix);
         });
-    }
-
-    /**
-     * Returns whether a previously stored number is still present. The database may have rolled it back after an error
-     * that the caller caught.
-     */
-    boolean isStillStored(List<String> key, long number) {
-        return run(jdbc ->
-                createUpdate(jdbc, key, number).readStoredNumber(jdbc, "").contains(number));
     }
 
     TableFormat format(JdbcTemplate jdbc) {

@@ -1,23 +1,23 @@
 package io.coordination.jdbc;
 
+import io.coordination.TransactionAbortedException;
 import io.coordination.causal.Inbox;
 import io.coordination.durable.Deliveries;
 import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.ListenerName;
 import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.jdbc.internal.transaction.ListenerTransaction;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /** A table-backed store for the deliveries of listeners that run once per application. */
 final class JdbcDeliveries implements Deliveries {
@@ -28,8 +28,10 @@ final class JdbcDeliveries implements Deliveries {
     private final CallersTransaction transaction;
     private final Supplier<PlatformTransactionManager> transactionManager;
 
-    /** Whether the driver can pipeline statements. Determined when the first message is handled. */
-    private volatile boolean canPipeline;
+    /** Signals that another instance has deleted the delivery, and that the transaction is rolled back. */
+    private static final class AlreadyHandledException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
 
     JdbcDeliveries(
             DurableTables tables,
@@ -56,54 +58,37 @@ final class JdbcDeliveries implements Deliveries {
     @Override
     public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
             throws Exception {
-        Inbox.Handling handling = () -> {
-            applyNetworkTimeout(timeout.plus(COMMIT_ALLOWANCE));
-            call.run();
-        };
-        String listenerId = tables.id(listener, "");
-        PlatformTransactionManager original = transactionManager.get();
+        Sql delete = delete(tables, tables.id(listener, ""), position);
         try {
-            return canPipeline && DeleteOnCommitTransactionManager.canReplace(original)
-                    ? deleteWithCommit(
-                            new DeleteOnCommitTransactionManager(
-                                    (DataSourceTransactionManager) original,
-                                    transaction,
-                                    delete(tables, listenerId, position)),
-                            listener,
-                            handling)
-                    : deleteBeforeCommit(original, listener, position, handling);
-        } catch (HandlingFailedException checked) {
-            throw checked.failure;
-        }
-    }
-
-    private boolean deleteWithCommit(
-            DeleteOnCommitTransactionManager manager, ListenerName listener, Inbox.Handling handling) {
-        try {
-            new TransactionTemplate(manager).executeWithoutResult(status -> {
-                requireOwnTransaction(listener);
-                HandlingFailedException.run(handling);
-            });
-            return true;
-        } catch (DeleteOnCommitTransactionManager.NothingDeletedException alreadyDeleted) {
+            return ListenerTransaction.of(call)
+                    .execute(
+                            transactionManager.get(),
+                            TransactionDefinition.PROPAGATION_REQUIRED,
+                            call,
+                            (status, callListener) -> {
+                                requireTransaction(listener).watch();
+                                applyNetworkTimeout(timeout.plus(COMMIT_ALLOWANCE));
+                                callListener.run();
+                                boolean isOurs = transaction.requireWithCommit(
+                                                delete,
+                                                CallersTransaction.Planning.EACH_TIME,
+                                                1,
+                                                AlreadyHandledException::new)
+                                        || transaction.runInside(jdbc ->
+                                                        Dialect.of(jdbc).updateInCallersTransaction(jdbc, delete))
+                                                == 1;
+                                if (!isOurs) {
+                                    status.setRollbackOnly();
+                                }
+                                return isOurs;
+                            });
+        } catch (AlreadyHandledException rolledBack) {
             return false;
+        } catch (TransactionAbortedException aborted) {
+            throw new IllegalStateException(
+                    "The message counts as not handled by \"" + listener.name() + "\". " + aborted.getMessage(),
+                    aborted);
         }
-    }
-
-    private boolean deleteBeforeCommit(
-            PlatformTransactionManager manager, ListenerName listener, long position, Inbox.Handling handling) {
-        return Objects.requireNonNull(new TransactionTemplate(manager).execute(status -> {
-            requireOwnTransaction(listener);
-            canPipeline = transaction.runInside(jdbc -> Dialect.of(jdbc).canPipeline(jdbc));
-            Runnable requireNotRolledBack = watchForRollback(listener);
-            HandlingFailedException.run(handling);
-            requireNotRolledBack.run();
-            boolean deleted = delete(tables.id(listener, ""), position);
-            if (!deleted) {
-                status.setRollbackOnly();
-            }
-            return deleted;
-        }));
     }
 
     /**
@@ -126,40 +111,15 @@ final class JdbcDeliveries implements Deliveries {
         });
     }
 
-    private void requireOwnTransaction(ListenerName listener) {
-        if (!transaction.isActive()) {
+    private ThreadTransaction requireTransaction(ListenerName listener) {
+        ThreadTransaction open = transaction.find();
+        if (open == null) {
             throw new IllegalStateException("The listener \"" + listener.name()
                     + "\" cannot run once for the application: the transaction manager does not begin"
                     + " transactions on the outbox's data source."
                     + " Make the transaction manager of that data source the primary one.");
         }
-    }
-
-    /**
-     * Returns a check that fails if the transaction was rolled back. After a deadlock that the listener catches,
-     * MariaDB, MySQL and H2 continue in a new transaction, so a marker row written before the listener ran is missing.
-     * PostgreSQL rejects all further statements instead.
-     */
-    private Runnable watchForRollback(ListenerName listener) {
-        if (transaction.runInside(jdbc -> Dialect.of(jdbc).abortsTransactionOnError())) {
-            return () -> {};
-        }
-        String id = UUID.randomUUID().toString().replace("-", "");
-        int unused = transaction.runInside(jdbc -> jdbc.update(
-                "insert into " + tables.delivery + " (listener_id, log_position, key_id) values (?, 0, ?)", id, id));
-        return () -> {
-            if (!delete(id, 0)) {
-                throw new IllegalStateException("The message counts as not handled by \"" + listener.name()
-                        + "\": the database has rolled back its transaction after an error that the"
-                        + " listener caught. Let the listener propagate such errors.");
-            }
-        };
-    }
-
-    private boolean delete(String listenerId, long position) {
-        return transaction.runInside(
-                        jdbc -> Dialect.of(jdbc).updateInCallersTransaction(jdbc, delete(tables, listenerId, position)))
-                == 1;
+        return open;
     }
 
     static Sql delete(DurableTables tables, String listenerId, long position) {

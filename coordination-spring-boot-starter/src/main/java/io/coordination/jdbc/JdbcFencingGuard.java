@@ -1,5 +1,7 @@
 package io.coordination.jdbc;
 
+import io.coordination.Internal;
+import io.coordination.jdbc.internal.transaction.FenceStore;
 import io.coordination.lock.Fence;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -24,6 +27,8 @@ import org.springframework.dao.DataAccessException;
  *     seats.save(seat.sold());
  * }
  * }</pre>
+ *
+ * <p>A lock with {@code fenced = true} needs no such call.
  *
  * <p>Call the guard before the first read on which a write depends: other checks of the same resource then wait until
  * the transaction ends. The guard consults only the database. {@link Lease#ensureHeld()} checks the lease against the
@@ -59,7 +64,7 @@ public final class JdbcFencingGuard implements Fence {
         HighWaterMarks.Layout layout = new HighWaterMarks.Layout(
                 new FeatureTables(table.name(), FenceTable.DEFAULT_NAME),
                 table.application(),
-                List.of("lock_name", "lock_key"),
+                FenceTable.KEY_COLUMNS,
                 "token",
                 "<=",
                 "guard",
@@ -87,7 +92,7 @@ public final class JdbcFencingGuard implements Fence {
      */
     public void check(Resource resource, FencingToken token) {
         if (!HighWaterMarks.forCurrentTransaction(tokenTables)
-                .raise(key(resource), token.value(), errorPrefix(resource))) {
+                .raise(FenceTable.key(resource), token.value(), errorPrefix(resource))) {
             throw new StaleTokenException(resource, token);
         }
     }
@@ -103,7 +108,7 @@ public final class JdbcFencingGuard implements Fence {
         for (HighWaterMarks marks : tokenTables) {
             try {
                 marks.raiseInNewTransaction(
-                        key(resource), token.value() + 1, errorPrefix(resource), REVOCATION_TIMEOUT);
+                        FenceTable.key(resource), token.value() + 1, errorPrefix(resource), REVOCATION_TIMEOUT);
             } catch (IllegalStateException missing) {
                 missingTableErrors.add(missing);
             }
@@ -114,8 +119,15 @@ public final class JdbcFencingGuard implements Fence {
         }
     }
 
-    private static List<String> key(Resource resource) {
-        return List.of(resource.name(), resource.key());
+    /**
+     * {@return the store that fences transactions for locks with {@code fenced = true}, in the table of the guard}
+     *
+     * @param dataSource the application's data source, or null if it has several
+     * @hidden
+     */
+    @Internal
+    public static FenceStore createFenceStore(@Nullable DataSource dataSource, FenceTable table) {
+        return new JdbcFenceStore(dataSource, table);
     }
 
     private static String errorPrefix(Resource resource) {

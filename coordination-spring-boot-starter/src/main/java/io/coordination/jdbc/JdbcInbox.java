@@ -1,9 +1,12 @@
 package io.coordination.jdbc;
 
+import io.coordination.Internal;
 import io.coordination.ProcessId;
+import io.coordination.TransactionAbortedException;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.Inbox.Handling;
 import io.coordination.causal.MessageId;
+import io.coordination.jdbc.internal.transaction.ListenerTransaction;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -12,10 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -23,8 +26,9 @@ import org.springframework.transaction.support.TransactionTemplate;
  * sender is written in the transaction in which the handler runs, so the database contains either both changes or
  * neither, even if the process crashes.
  *
- * <p>A {@code @Transactional} handler joins that transaction, unless it requests a new one. Work that a handler does
- * outside the database, such as sending an email, is not undone by a rollback and may be repeated.
+ * <p>A {@code @Transactional} handler joins that transaction. For an annotated listener, it has the isolation, timeout,
+ * rollback rules and manager that the method declares. Work that a handler does outside the database, such as sending
+ * an email, is not undone by a rollback and may be repeated.
  *
  * <p>The record belongs to a node id, and the next process with that node id continues from it. If an earlier process
  * is still handling a message, the later process waits for that transaction.
@@ -100,27 +104,42 @@ public final class JdbcInbox implements Inbox {
     public boolean handleOnce(String subscriber, MessageId message, Handling handling) throws Exception {
         List<String> key = List.of(receiver, subscriber, message.sender().toString());
         try {
-            Boolean handled = transactionTemplate().execute(status -> {
-                HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(highWaterMarks);
-                // Raise the number before calling the handler, so that another process with this node id waits here
-                // until this transaction ends
-                boolean isNew = marks.raise(
-                        key,
-                        message.number(),
-                        "The message " + message + " cannot be handled exactly once by \"" + subscriber + "\"");
-                if (isNew) {
-                    HandlingFailedException.run(handling);
-                    ensureNotRolledBack(marks, key, message, subscriber);
-                }
-                return isNew;
-            });
+            boolean handled = ListenerTransaction.of(handling)
+                    .execute(transactionManager, propagation(), handling, (status, listener) -> {
+                        // Raise the number first, so that another process with this node id waits here
+                        HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(highWaterMarks);
+                        boolean isNew = marks.raise(
+                                key,
+                                message.number(),
+                                "The message " + message + " cannot be handled exactly once by \"" + subscriber + "\"");
+                        if (isNew && status.isNewTransaction()) {
+                            marks.confirmWithCommit(key, message.number());
+                        }
+                        if (isNew) {
+                            listener.run();
+                        }
+                        return isNew;
+                    });
             if (usedRows.size() < MAXIMUM_USED_ROWS) {
                 usedRows.add(new UsedRow(key, message.sender()));
             }
-            return Objects.requireNonNull(handled);
-        } catch (HandlingFailedException e) {
-            throw e.failure;
+            return handled;
+        } catch (TransactionAbortedException aborted) {
+            throw new IllegalStateException(
+                    "The message " + message + " counts as not handled by \"" + subscriber + "\". "
+                            + aborted.getMessage(),
+                    aborted);
         }
+    }
+
+    /**
+     * {@return whether the table is in the given data source}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isStoredIn(DataSource dataSource) {
+        return highWaterMarks.stream().anyMatch(marks -> marks.isStoredIn(dataSource));
     }
 
     @Override
@@ -162,33 +181,17 @@ public final class JdbcInbox implements Inbox {
         return HighWaterMarks.forCurrentTransaction(highWaterMarks).run(statement);
     }
 
-    /**
-     * Returns a template that joins the caller's transaction if it is active, and otherwise starts a new one. After a
-     * commit, Spring would still join the completed transaction, and the writes could be lost.
-     */
     private TransactionTemplate transactionTemplate() {
-        TransactionTemplate transactionTemplate = new TransactionTemplate(transactionManager);
-        if (highWaterMarks.stream().noneMatch(HighWaterMarks::isInTransaction)) {
-            transactionTemplate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        }
-        return transactionTemplate;
+        return new TransactionTemplate(transactionManager, new DefaultTransactionDefinition(propagation()));
     }
 
-    /** Fails if the database has rolled back the transaction after an error that the handler caught. */
-    private static void ensureNotRolledBack(
-            HighWaterMarks highWaterMarks, List<String> key, MessageId message, String subscriber) {
-        DataAccessException cause = null;
-        try {
-            if (highWaterMarks.isStillStored(key, message.number())) {
-                return;
-            }
-        } catch (DataAccessException e) {
-            cause = e;
-        }
-        throw new IllegalStateException(
-                "The message " + message + " counts as not handled by \"" + subscriber
-                        + "\": the database has rolled back its transaction after an error that the handler"
-                        + " caught. Let the handler propagate such errors, or prevent them.",
-                cause);
+    /**
+     * Joins the caller's transaction if it is open, and otherwise starts a new one. After a commit, Spring would still
+     * join the completed transaction, and the writes could be lost.
+     */
+    private int propagation() {
+        return highWaterMarks.stream().anyMatch(HighWaterMarks::isInTransaction)
+                ? TransactionDefinition.PROPAGATION_REQUIRED
+                : TransactionDefinition.PROPAGATION_REQUIRES_NEW;
     }
 }

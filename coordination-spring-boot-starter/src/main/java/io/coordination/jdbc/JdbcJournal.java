@@ -3,6 +3,8 @@ package io.coordination.jdbc;
 import io.coordination.Internal;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.journal.Change;
 import io.coordination.journal.End;
 import io.coordination.journal.Intent;
@@ -22,6 +24,7 @@ import java.util.concurrent.Executor;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
@@ -44,7 +47,6 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     private final DedicatedConnections connections;
     private final CallersTransaction transaction;
-    private final @Nullable CommitPipeline pipeline;
 
     private final JournalTables tables;
     private final JournalInserts inserts;
@@ -67,8 +69,8 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     /**
      * Creates the journal without opening a connection.
      *
-     * @param transactions the transaction manager, on which a listener is registered if its commits can include the
-     *     outcome of a step; {@code null} if the application has no unique transaction manager
+     * @param transactions the transaction manager, on which a listener is registered so that its commits can include
+     *     the outcome of a step; {@code null} if the application has no unique transaction manager
      */
     public JdbcJournal(
             DataSource dataSource,
@@ -77,7 +79,9 @@ public final class JdbcJournal implements Journal, AutoCloseable {
             String nodeId,
             JournalSettings settings) {
 
-        pipeline = CommitPipeline.attachTo(transactions, dataSource);
+        if (transactions instanceof ConfigurableTransactionManager configurable) {
+            TransactionTracker.attachTo(configurable);
+        }
         connections = DedicatedConnections.forOperations(dataSource, table);
         transaction = new CallersTransaction(dataSource, FeatureTables.of(table));
         tables = new JournalTables(table, nodeId, connections);
@@ -163,7 +167,15 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     @Override
     public @Nullable Transaction transaction() {
-        return JournalTransaction.current(transaction, inserts, pipeline);
+        return JournalTransaction.current(transaction, inserts);
+    }
+
+    @Override
+    public void flushEntitiesIn(@Nullable Object result) {
+        ThreadTransaction open = ThreadTransaction.open();
+        if (open != null) {
+            open.flushIfEntitiesIn(result);
+        }
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.coordination.jdbc;
 
+import io.coordination.Internal;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.HybridClock;
 import io.coordination.time.TimeSource;
@@ -25,7 +27,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Stores durable messages in the application's PostgreSQL, MariaDB, MySQL or H2 database. A message is written in the
@@ -80,14 +81,24 @@ public final class JdbcOutbox implements Outbox {
      * the outbox.
      */
     boolean requireWritable(String topic) {
-        boolean inTransaction = transaction.isActive();
-        if (!inTransaction && transaction.isAnyActive()) {
+        ThreadTransaction open = transaction.find();
+        if (open == null && ThreadTransaction.open() != null) {
             throw notWritableError(topic, "the active transaction does not use the outbox's data source");
         }
-        if (inTransaction && TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+        if (open != null && open.isReadOnly()) {
             throw notWritableError(topic, "the active transaction is read-only");
         }
-        return inTransaction;
+        return open != null;
+    }
+
+    /**
+     * {@return whether the tables are in the given data source}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isStoredIn(DataSource dataSource) {
+        return transaction.uses(dataSource);
     }
 
     /** Returns a timestamp that increases with each call. */

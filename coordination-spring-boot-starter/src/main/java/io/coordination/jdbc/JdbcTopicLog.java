@@ -53,7 +53,7 @@ final class JdbcTopicLog implements TopicLog {
                 : outbox.transaction.runOutside(
                         jdbc -> Statements.runInTransaction(jdbc, dialect -> List.of("begin"), write)));
         if (inTransaction) {
-            CommitTimeSynchronization.of(tables, outbox.transaction).add(row.key(), topic, onCommit);
+            CommitTimestamps.of(tables, outbox.transaction).add(row.key(), topic, onCommit);
         } else {
             onCommit.run();
         }

@@ -1,55 +1,43 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.journal.End;
 import io.coordination.journal.Journal;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The calling thread's transaction, as seen by the journal. */
-final class JournalTransaction implements Journal.Transaction, TransactionSynchronization {
+final class JournalTransaction implements Journal.Transaction {
 
-    private final CallersTransaction transaction;
+    private final ThreadTransaction transaction;
+    private final CallersTransaction statements;
     private final JournalInserts inserts;
-    private final @Nullable CommitPipeline pipeline;
     private final boolean canWrite;
-    private final TransactionOutcome outcome = TransactionOutcome.track();
-    private Runnable beforeCommitCheck = () -> {};
-    private volatile boolean isCompleting;
+    private final TransactionOutcome outcome;
 
     private JournalTransaction(
-            CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
+            ThreadTransaction transaction, boolean canWrite, CallersTransaction statements, JournalInserts inserts) {
         this.transaction = transaction;
+        this.canWrite = canWrite;
+        this.statements = statements;
         this.inserts = inserts;
-        this.pipeline = pipeline;
-        this.canWrite = !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                && !isRouted(transaction.dataSource())
-                && transaction.isActive();
-    }
-
-    /** Returns the current thread's transaction, or null if none is active. */
-    static @Nullable JournalTransaction current(
-            CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
-        if (!transaction.isAnyActive()) {
-            return null;
-        }
-        JournalTransaction current = new JournalTransaction(transaction, inserts, pipeline);
-        TransactionSynchronizationManager.registerSynchronization(current);
-        return current;
+        this.outcome = TransactionOutcome.track(transaction);
     }
 
     /**
-     * Whether the data source routes connections. If so, the transaction may run on a tenant's database, where other
-     * instances would not find the operation's end record.
+     * Returns the current thread's transaction, or null if none is open. On a routing data source, the transaction may
+     * run on a tenant's database, where other instances would not find the operation's end record.
      */
-    private static boolean isRouted(@Nullable DataSource dataSource) {
-        return dataSource instanceof AbstractRoutingDataSource
-                || dataSource instanceof DelegatingDataSource proxy && isRouted(proxy.getTargetDataSource());
+    static @Nullable JournalTransaction current(CallersTransaction statements, JournalInserts inserts) {
+        ThreadTransaction innermost = ThreadTransaction.open();
+        if (innermost == null) {
+            return null;
+        }
+        ThreadTransaction writable =
+                innermost.isReadOnly() || KnownDataSources.isRouted(statements.dataSource()) ? null : statements.find();
+        return new JournalTransaction(writable == null ? innermost : writable, writable != null, statements, inserts);
     }
 
     @Override
@@ -59,57 +47,54 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
 
     @Override
     public boolean end(End end) {
-        return transaction.runInside(jdbc -> inserts.insertEndInTransaction(jdbc, end));
+        transaction.watch();
+        return statements.runInside(jdbc -> inserts.insertEndInTransaction(jdbc, end));
     }
 
     @Override
     public boolean endWithCommit(End end, Consumer<Commit> onSent) {
-        return pipeline != null
-                && pipeline.sendWithCommit(transaction, inserts.buildEndInsert(end), commit -> {
-                    Commit result = Commit.UNANSWERED;
-                    try {
-                        commit.run();
-                        result = Commit.CONFIRMED;
-                    } catch (DataAccessException failure) {
-                        result = SqlErrors.isServerResponse(failure) ? Commit.REFUSED : Commit.UNANSWERED;
-                        throw failure;
-                    } finally {
-                        onSent.accept(result);
-                    }
-                });
+        transaction.watch();
+        return statements.sendWithCommit(inserts.buildEndInsert(end), CallersTransaction.Planning.CACHED, commit -> {
+            Commit result = Commit.UNANSWERED;
+            try {
+                commit.run();
+                result = Commit.CONFIRMED;
+            } catch (DataAccessException failure) {
+                result = SqlErrors.isServerResponse(failure) ? Commit.REFUSED : Commit.UNANSWERED;
+                throw failure;
+            } finally {
+                onSent.accept(result);
+            }
+        });
     }
 
     @Override
-    public void beforeCommit(Runnable callback) {
-        beforeCommitCheck = callback;
-    }
-
-    @Override
-    public void beforeCommit(boolean readOnly) {
-        beforeCommitCheck.run();
-    }
-
-    /**
-     * Marks the transaction as completing, so that the executor treats it as ended before other synchronizations are
-     * notified.
-     */
-    @Override
-    public void beforeCompletion() {
-        isCompleting = true;
+    public void beforeCommit(Runnable check) {
+        transaction.beforeCommit(check);
     }
 
     @Override
     public boolean isCompleting() {
-        return isCompleting;
+        return transaction.isCompleting();
     }
 
     @Override
     public boolean isCommitted() {
-        return outcome.isCommitted() && !outcome.isRolledBackToSavepoint();
+        return outcome.isConfirmed();
     }
 
     @Override
     public boolean isRolledBackToSavepoint() {
         return outcome.isRolledBackToSavepoint();
+    }
+
+    @Override
+    public boolean isOpenOnCallingThread() {
+        return transaction.isOpenOnCallingThread();
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return transaction == (canWrite ? statements.find() : ThreadTransaction.open());
     }
 }

@@ -16,6 +16,7 @@ import org.springframework.beans.PropertyAccessor;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
 
 /** Finds the pool or driver behind a wrapped data source and reads its current settings. */
@@ -43,6 +44,12 @@ final class KnownDataSources {
         return dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
+    }
+
+    /** Whether the data source chooses a database for each connection, such as that of a tenant. */
+    static boolean isRouted(@Nullable DataSource dataSource) {
+        return dataSource instanceof AbstractRoutingDataSource
+                || dataSource instanceof DelegatingDataSource proxy && isRouted(proxy.getTargetDataSource());
     }
 
     /** Returns null if the data source is of an unknown type or does not expose its settings. */

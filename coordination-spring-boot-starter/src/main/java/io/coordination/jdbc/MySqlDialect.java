@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
 
@@ -139,11 +140,34 @@ record MySqlDialect() implements Dialect {
     public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
         String upsert = mark.insertSql("", "last_insert_id(?)")
                 + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), last_insert_id(values(%1$s)), %1$s + last_insert_id(0))"
-                        .formatted(mark.column(), mark.operator());
+                        .formatted(mark.column(), mark.operator())
+                + mark.usedAtAssignment("", "values(used_at)");
         return executeForLastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
                 // With useAffectedRows, the driver returns nothing if the row already had this number
-                || (mark.operator().equals("<=")
-                        && mark.readStoredNumber(jdbc, " for update").contains(mark.number()));
+                || (mark.operator().equals("<=") && mark.isStored(jdbc));
+    }
+
+    @Override
+    public String qualify(JdbcOperations jdbc, String table) {
+        return "`"
+                + Objects.requireNonNull(jdbc.queryForObject("select database()", String.class))
+                        .replace("`", "``") + "`." + table;
+    }
+
+    /** Waits as long as for a row. */
+    @Override
+    public boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
+        if (!Integer.valueOf(1)
+                .equals(jdbc.queryForObject("select get_lock(?, @@innodb_lock_wait_timeout)", Integer.class, digest))) {
+            throw new CannotAcquireLockException(
+                    "The transaction of an earlier holder of a fenced lock has not ended in time. Repeat this transaction.");
+        }
+        return true;
+    }
+
+    @Override
+    public Sql releaseAdvisoryLock(String digest) {
+        return new Sql("do release_lock(?)", digest);
     }
 
     /** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */

@@ -5,6 +5,7 @@ import io.coordination.lock.Permit;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.util.ClassUtils;
 
 /** The dialect for PostgreSQL. Batches are passed as arrays, so one prepared statement serves all batch sizes. */
@@ -310,11 +312,6 @@ record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public boolean abortsTransactionOnError() {
-        return true;
-    }
-
-    @Override
     public int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
         return query(jdbc, new Sql("").add(sql).add(" returning 1"), (row, index) -> index)
                 .size();
@@ -328,9 +325,53 @@ record PostgresDialect() implements Dialect {
 
     @Override
     public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        String upsert = mark.insertSql(" as mark", "?")
-                + " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s"
-                        .formatted(mark.column(), mark.operator());
-        return jdbc.update(upsert, mark.values().toArray()) == 1;
+        return jdbc.update(
+                        mark.insertSql(" as mark", "?") + raiseOnConflict(mark),
+                        mark.values().toArray())
+                == 1;
+    }
+
+    private static String raiseOnConflict(HighWaterMarkUpdate mark) {
+        return " on conflict (id) do update set %1$s = excluded.%1$s%3$s where mark.%1$s %2$s excluded.%1$s"
+                .formatted(mark.column(), mark.operator(), mark.usedAtAssignment("mark.", "excluded.used_at"));
+    }
+
+    @Override
+    public String qualify(JdbcOperations jdbc, String table) {
+        return jdbc.queryForObject(
+                        "select cast(cast(relnamespace as regnamespace) as text) from pg_class where oid = cast(cast(? as text) as regclass)",
+                        String.class,
+                        table)
+                + "." + table;
+    }
+
+    /**
+     * Commits without a flush: if a crash loses a token, its commit is refused. Only a row that an open transaction has
+     * inserted cannot be skipped, so the wait for it is short.
+     */
+    @Override
+    public List<String> raiseHighWaterMarks(JdbcOperations jdbc, List<HighWaterMarkUpdate> marks) {
+        HighWaterMarkUpdate first = marks.get(0);
+        String columns = String.join(", ", first.columns());
+        String sameRow = "select from " + first.table() + " stored where stored.id = asked.id";
+        Sql upsert = new Sql("insert into " + first.table() + " as mark (" + columns + ") select * from (")
+                .add(insertRows(marks.stream().map(HighWaterMarkUpdate::values).toList()))
+                .add(") as asked(" + columns + ") where exists (" + sameRow + " for update skip locked) or not exists ("
+                        + sameRow + " offset 0)" + raiseOnConflict(first) + " returning id");
+        String settings = "select set_config('lock_timeout', '50ms', true)" + USE_INDEX + ASYNCHRONOUS_COMMIT;
+        return Objects.requireNonNull(jdbc.execute(settings + "; " + upsert.text(), (PreparedStatement statement) -> {
+            new ArgumentPreparedStatementSetter(upsert.values()).setValues(statement);
+            statement.execute();
+            statement.getMoreResults();
+            try (ResultSet rows = statement.getResultSet()) {
+                return new RowMapperResultSetExtractor<>((row, index) -> row.getString(1)).extractData(rows);
+            }
+        }));
+    }
+
+    @Override
+    public boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
+        jdbc.query("select pg_advisory_xact_lock(?)", row -> {}, HexFormat.fromHexDigitsToLong(digest, 0, 16));
+        return true;
     }
 }

@@ -1,12 +1,18 @@
 package io.coordination.jdbc;
 
 import io.coordination.Transactions;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionOutcome;
+import io.coordination.jdbc.internal.transaction.TransactionOutcome.Status;
+import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationSurroundings;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -16,18 +22,34 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class SpringTransactions implements OperationSurroundings, Transactions {
 
-    private final Surrounding surrounding = new Surrounding() {
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
+    private final Surrounding withRollback = new TransactionalSurrounding(this);
+
+    /** For operations that have nothing to undo, or that read the outcome from the journal. It saves a round trip. */
+    private final Surrounding withoutRollback = new TransactionalSurrounding(new Transactions() {
+        @Override
+        public @Nullable Runnable join(Consumer<Boolean> completionCallback) {
+            ThreadTransaction transaction = ThreadTransaction.current();
+            return transaction == null
+                    ? null
+                    : TransactionOutcome.addListenerFirst(
+                            transaction, status -> completionCallback.accept(status != Status.ROLLED_BACK));
+        }
+
+        @Override
+        public boolean hasRoom() {
+            return SpringTransactions.this.hasRoom();
+        }
+    });
+
+    /** An operation must fail if the database silently rolls back a transaction that its body or rollback begins. */
+    private record TransactionalSurrounding(Transactions transactions) implements Surrounding {
         @Override
         public Scope enter() {
-            return Scope.NONE;
+            return TransactionTracker.watchNewTransactions()::run;
         }
-
-        @Override
-        public Transactions transactions() {
-            return SpringTransactions.this;
-        }
-    };
+    }
 
     private final Predicate<DataSource> hasSpareConnection;
 
@@ -46,22 +68,33 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     @Override
     public Surrounding of(String id, Operation<?> operation) {
-        return surrounding;
+        return operation.hasRollbackInMemory() ? withRollback : withoutRollback;
     }
 
     @Override
     public @Nullable Runnable join(Consumer<Boolean> completionCallback) {
-        return isInTransaction() ? TransactionOutcome.addListenerFirst(completionCallback) : null;
+        ThreadTransaction transaction = ThreadTransaction.current();
+        if (transaction == null) {
+            return null;
+        }
+        transaction.requireLiveConnection();
+        return TransactionOutcome.addListenerFirst(transaction, status -> {
+            if (status == Status.UNKNOWN) {
+                log.warn("The database has not answered a commit, so the transaction may have been committed. The"
+                        + " operations and actions that ran in it are not undone. Make an operation durable to have"
+                        + " the outcome looked up.");
+            }
+            completionCallback.accept(status != Status.ROLLED_BACK);
+        });
     }
 
     @Override
     public @Nullable Runnable afterCompletion(Consumer<Boolean> completionCallback) {
-        return isInTransaction() ? TransactionOutcome.addListener(completionCallback) : null;
-    }
-
-    private static boolean isInTransaction() {
-        return TransactionSynchronizationManager.isActualTransactionActive()
-                && TransactionSynchronizationManager.isSynchronizationActive();
+        ThreadTransaction transaction = ThreadTransaction.current();
+        return transaction == null
+                ? null
+                : TransactionOutcome.addListener(
+                        transaction, status -> completionCallback.accept(status == Status.COMMITTED));
     }
 
     @Override

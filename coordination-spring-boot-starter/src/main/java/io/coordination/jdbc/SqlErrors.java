@@ -16,6 +16,12 @@ final class SqlErrors {
      */
     private static final int LOCK_WAIT_TIMEOUT = 1205;
 
+    /** The MariaDB and MySQL error code for a deadlock, which has the SQL state of a serialization failure. */
+    private static final int DEADLOCK = 1213;
+
+    /** MariaDB's error code for a conflict under {@code innodb_snapshot_isolation}. */
+    private static final int RECORD_CHANGED = 1020;
+
     /**
      * The SQL states for a missing table. The first is PostgreSQL's, and the second is used by the other databases. H2
      * uses the third if a table with a similar name exists, and the fourth if the database is empty.
@@ -80,6 +86,12 @@ final class SqlErrors {
 
     static boolean isMissingColumn(Exception failure) {
         return MISSING_COLUMN_STATES.contains(sqlState(failure));
+    }
+
+    /** Whether a row could not be written because it is newer than the transaction's snapshot. */
+    static boolean isSnapshotConflict(Exception failure) {
+        return errorCode(failure) == RECORD_CHANGED
+                || sqlState(failure).equals("40001") && errorCode(failure) != DEADLOCK && !isLockTimeout(failure);
     }
 
     static boolean isDivisionByZero(Exception failure) {

@@ -5,6 +5,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,14 +42,14 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
 
     static TableFormat of(JdbcOperations jdbc, String table, String application) {
         Dialect dialect = Dialect.of(jdbc);
-        boolean isShared = application.isEmpty() || !hasApplicationColumn(jdbc, table);
+        boolean isShared = application.isEmpty() || !hasColumn(jdbc, table, "application");
         return new TableFormat(dialect, isShared ? "" : application, charset(dialect.characterSet(jdbc, table)));
     }
 
-    private static boolean hasApplicationColumn(JdbcOperations jdbc, String table) {
+    static boolean hasColumn(JdbcOperations jdbc, String table, String column) {
         ResultSetExtractor<Boolean> extractor =
                 rows -> Arrays.stream(new ResultSetWrappingSqlRowSetMetaData(rows.getMetaData()).getColumnNames())
-                        .anyMatch("application"::equalsIgnoreCase);
+                        .anyMatch(column::equalsIgnoreCase);
         return Objects.requireNonNull(jdbc.query("select * from " + table + " where id = ''", extractor));
     }
 
@@ -115,5 +116,17 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     /** Returns the suffix for the value list of an insert. */
     String valueSuffix() {
         return application.isEmpty() ? "" : ", '" + application.replaceAll("[^\\w .:-]", "?") + "'";
+    }
+
+    HighWaterMarkUpdate toUpdate(
+            String table, List<String> keyColumns, List<String> key, String column, long number, String operator) {
+
+        List<String> columns = new ArrayList<>(List.of("id"));
+        columns.addAll(withApplicationPrefix("application", keyColumns));
+        columns.add(column);
+        List<Object> values = new ArrayList<>(List.of(id(key)));
+        withApplicationPrefix(application, key).forEach(text -> values.add(replaceUnsupportedCharacters(text)));
+        values.add(number);
+        return new HighWaterMarkUpdate(table, columns, values, operator);
     }
 }

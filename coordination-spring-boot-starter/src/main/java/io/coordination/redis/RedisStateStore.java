@@ -64,6 +64,7 @@ public final class RedisStateStore implements SharedStateStore {
     @Override
     public boolean replace(String machine, String key, String expected, StoredState next) {
         Pending pending = next.pending();
+        long startedAt = System.nanoTime();
         List<?> reply = run(
                 REPLACE,
                 machine,
@@ -77,6 +78,10 @@ public final class RedisStateStore implements SharedStateStore {
                 next.definition(),
                 pending == null ? "" : pending.to(),
                 pending == null ? "0" : Long.toString(pending.left().toNanos() / 1_000));
+        if (reply.size() > 1 && Long.parseLong(columnText(reply, 1)) * 1_000 <= System.nanoTime() - startedAt) {
+            throw new IllegalStateException("Redis cannot tell whether it has written the state of " + machine + " ["
+                    + key + "], because that state has changed too often during the call.");
+        }
         return columnText(reply, 0).equals("1");
     }
 

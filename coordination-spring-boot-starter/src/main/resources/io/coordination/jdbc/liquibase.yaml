@@ -25,3 +25,11 @@ databaseChangeLog:
         - sqlFile: { dbms: mysql, path: io/coordination/jdbc/releases/mysql/0.3.sql }
         - sqlFile: { dbms: mariadb, path: io/coordination/jdbc/releases/mariadb/0.3.sql }
         - sqlFile: { dbms: h2, path: io/coordination/jdbc/releases/h2/0.3.sql }
+  - changeSet:
+      id: "0.4"
+      author: coordination
+      changes:
+        - sqlFile: { dbms: postgresql, path: io/coordination/jdbc/releases/postgresql/0.4.sql }
+        - sqlFile: { dbms: mysql, path: io/coordination/jdbc/releases/mysql/0.4.sql }
+        - sqlFile: { dbms: mariadb, path: io/coordination/jdbc/releases/mariadb/0.4.sql }
+        - sqlFile: { dbms: h2, path: io/coordination/jdbc/releases/h2/0.4.sql }

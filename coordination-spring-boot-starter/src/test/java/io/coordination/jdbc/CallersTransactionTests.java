@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.ProcessId;
+import io.coordination.TransactionAbortedException;
 import io.coordination.causal.MessageId;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Holder;
@@ -70,7 +71,7 @@ class CallersTransactionTests {
             in requires new                     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
             in other data source                refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
             in read only transaction            either   either   either   either   kept     kept     kept     kept     kept     kept     kept     either   kept
-            after failed statement              either   either   either   either   kept     kept     kept     kept     kept     kept     kept     either   either
+            after failed statement              either   either   either   either   kept     kept     kept     kept     kept     either   kept     either   either
             after commit                        refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
             after completion                    refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
             joined after completion             refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
@@ -163,7 +164,7 @@ class CallersTransactionTests {
                         },
                         dataSource,
                         otherDataSource);
-            } catch (TransactionException completionFailure) {
+            } catch (TransactionException | TransactionAbortedException completionFailure) {
                 // Expected, for example on PostgreSQL after a failed statement
             }
         }

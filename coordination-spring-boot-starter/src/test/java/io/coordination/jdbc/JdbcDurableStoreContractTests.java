@@ -160,7 +160,7 @@ class JdbcDurableStoreContractTests {
                         add("undone");
                         // Simulate a deadlock exception that the listener catches
                         assertThatException().isThrownBy(() -> jdbc.execute("select 1 from missing"));
-                        if (!Dialect.of(jdbc).abortsTransactionOnError()) {
+                        if (!(Dialect.of(jdbc) instanceof PostgresDialect)) {
                             jdbc.execute("rollback");
                         }
                     }));

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.jdbc.StoreSource;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.journal.Script.Gate;
 import io.coordination.journal.Script.RollbackCall;
 import io.coordination.journal.Shop.Order;
 import io.coordination.journal.Shop.Receipt;
 import io.coordination.operation.OperationTimeoutException;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -46,10 +48,13 @@ abstract class VerdictCases extends Scenario {
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void commitWithLostResponseCountsAsSuccess(Database database) {
         useDatabase(database);
-        script.runOnce("owner completes", () -> {
-            limitWaitForCommit();
-            owner.wire.silence(false, true);
-        });
+        // Only the commit follows this action; the check that the transaction is intact precedes it
+        script.runOnce(
+                "owner completes",
+                () -> Objects.requireNonNull(ThreadTransaction.current()).beforeCommit(() -> {
+                    limitWaitForCommit();
+                    owner.wire.silence(false, true);
+                }));
         Stream.of("owner before isEnding", "owner before step")
                 .forEach(point -> script.runOnce(point, () -> {
                     Cluster.await(() -> countTickets(order) == 1);

@@ -1,10 +1,15 @@
 package io.coordination.redis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.state.SharedStateStore;
+import io.coordination.state.StoredState;
 import io.coordination.test.SharedStateStoreContract;
 import java.time.Duration;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
@@ -37,6 +42,27 @@ class RedisStateStoreContractTests extends SharedStateStoreContract {
     protected SharedStateStore store() {
         JEDIS.start();
         return new RedisStateStore(isJedis ? JEDIS : RealRedis.connections(), "states");
+    }
+
+    @Test
+    void writeThatIsSentAgainStillSucceeds() throws Exception {
+        SharedStateStore store = store();
+        String key = UUID.randomUUID().toString();
+        assertThat(store.replace("order", key, "", state(1))).isTrue();
+        assertThat(store.replace("order", key, "", state(1))).isTrue();
+
+        assertThat(store.replace("order", key, "stamp 1", state(2))).isTrue();
+        assertThat(store.replace("order", key, "", state(1)))
+                .as("after a later write")
+                .isTrue();
+        assertThat(store.replace("order", key, "", state(3)))
+                .as("another write")
+                .isFalse();
+        assertThat(store.load("order", key)).isEqualTo(state(2));
+    }
+
+    private static StoredState state(long version) {
+        return new StoredState("state " + version, version, 0, "pay", "stamp " + version, "definition", null);
     }
 
     @AfterAll

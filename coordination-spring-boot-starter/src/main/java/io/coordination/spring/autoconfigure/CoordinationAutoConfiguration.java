@@ -8,6 +8,7 @@ import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockObserver;
 import io.coordination.lock.LockedWorkListener;
 import io.coordination.lock.WakeUps;
+import io.coordination.lock.internal.FencingListener;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.adapter.SideBySide;
@@ -103,6 +104,7 @@ public final class CoordinationAutoConfiguration {
             ObjectProvider<WakeUps> wakeUps,
             ObjectProvider<LockObserver> observers,
             ObjectProvider<LockedWorkListener> workListeners,
+            ObjectProvider<FencingListener> fencing,
             ObjectProvider<DurableOperations> journal,
             ObjectProvider<TaskDecorator> decorators,
             Environment environment) {
@@ -127,6 +129,7 @@ public final class CoordinationAutoConfiguration {
             builder.store(store);
         }
         wakeUps.ifUnique(builder::wakeUps);
+        fencing.ifUnique(builder::fencing);
         journal.ifUnique(operations -> builder.guard(operations.leaseGuard()));
         observers.orderedStream().forEach(builder::observer);
         workListeners.orderedStream().forEach(builder::workListener);
@@ -166,7 +169,10 @@ public final class CoordinationAutoConfiguration {
                 defaults.whenBusy(),
                 defaults.onStoreFailure(),
                 defaults.minimumHold(),
-                defaults.renew()));
+                defaults.renew(),
+                null,
+                // Unset, so that these settings equal a copy that a released constructor has made
+                defaults.fenced() ? Boolean.TRUE : null));
     }
 
     private static LockSettings toLockSettings(NamedLock lock) {
@@ -181,7 +187,8 @@ public final class CoordinationAutoConfiguration {
                 lock.minimumHold(),
                 lock.whenBusy(),
                 lock.onStoreFailure(),
-                lock.permits());
+                lock.permits(),
+                lock.fenced());
     }
 
     private static @Nullable LeaseStore findUniqueStore(ObjectProvider<LeaseStore> stores) {

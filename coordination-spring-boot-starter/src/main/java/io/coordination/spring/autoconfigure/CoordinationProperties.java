@@ -283,6 +283,8 @@ public record CoordinationProperties(
      * @param maximumWaiting Maximum number of waiting acquisitions across all locks.
      * @param maximumResources Maximum number of locks that may be held or waited for at a time.
      * @param names Settings by lock name. They override annotations and the default settings.
+     * @param fenced Whether the database transactions under a lock are fenced, so that a holder that pauses past its
+     *     lease cannot overwrite the work of the next one.
      */
     public record Locks(
             @DefaultValue("30s") Duration lease,
@@ -297,16 +299,50 @@ public record CoordinationProperties(
             @DefaultValue("true") boolean renew,
             @DefaultValue("10000") int maximumWaiting,
             @DefaultValue("100000") int maximumResources,
-            @DefaultValue Map<String, NamedLock> names) {
+            @DefaultValue Map<String, NamedLock> names,
+            @DefaultValue("false") boolean fenced) {
 
+        @ConstructorBinding
         public Locks {
             names = Map.copyOf(names);
+        }
+
+        /** Creates settings without fencing. */
+        public Locks(
+                Duration lease,
+                @Nullable Duration waitAtMost,
+                Duration retryInterval,
+                int maxRetries,
+                Duration maximumHold,
+                OnLost onLost,
+                WhenBusy whenBusy,
+                OnStoreFailure onStoreFailure,
+                Duration minimumHold,
+                boolean renew,
+                int maximumWaiting,
+                int maximumResources,
+                Map<String, NamedLock> names) {
+            this(
+                    lease,
+                    waitAtMost,
+                    retryInterval,
+                    maxRetries,
+                    maximumHold,
+                    onLost,
+                    whenBusy,
+                    onStoreFailure,
+                    minimumHold,
+                    renew,
+                    maximumWaiting,
+                    maximumResources,
+                    names,
+                    false);
         }
 
         /** {@return the options for locks whose name is not in {@link #names()}} */
         public LockOptions options() {
             return new LockOptions(
-                    lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold);
+                    lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, 1, fenced);
         }
     }
 
@@ -325,6 +361,7 @@ public record CoordinationProperties(
      * @param renew Whether leases are renewed automatically until they are released.
      * @param permits Number of callers that may hold the lock concurrently for each key, across all instances; from 1
      *     to 1000.
+     * @param fenced Whether the database transactions under the lock are fenced.
      */
     @ConfigurationPropertiesSource
     public record NamedLock(
@@ -338,10 +375,39 @@ public record CoordinationProperties(
             @Nullable OnStoreFailure onStoreFailure,
             @Nullable Duration minimumHold,
             @Nullable Boolean renew,
-            @Nullable Integer permits) {
+            @Nullable Integer permits,
+            @Nullable Boolean fenced) {
 
         @ConstructorBinding
         public NamedLock {}
+
+        /** Creates settings that do not override fencing. */
+        public NamedLock(
+                @Nullable Duration lease,
+                @Nullable Duration waitAtMost,
+                @Nullable Duration retryInterval,
+                @Nullable Integer maxRetries,
+                @Nullable Duration maximumHold,
+                @Nullable OnLost onLost,
+                @Nullable WhenBusy whenBusy,
+                @Nullable OnStoreFailure onStoreFailure,
+                @Nullable Duration minimumHold,
+                @Nullable Boolean renew,
+                @Nullable Integer permits) {
+            this(
+                    lease,
+                    waitAtMost,
+                    retryInterval,
+                    maxRetries,
+                    maximumHold,
+                    onLost,
+                    whenBusy,
+                    onStoreFailure,
+                    minimumHold,
+                    renew,
+                    permits,
+                    null);
+        }
 
         /** Creates settings without a number of permits. */
         public NamedLock(

@@ -1,12 +1,18 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.jdbc.EndedTransactions;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
+import io.coordination.spring.internal.fencing.FenceSweeper;
+import io.coordination.spring.internal.fencing.FencedManagers;
+import io.coordination.spring.internal.fencing.JdbcMethodFencing;
+import io.coordination.spring.internal.fencing.LoadedEntities;
+import io.coordination.spring.internal.fencing.TransactionFences;
+import java.util.Optional;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -16,12 +22,13 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.function.SingletonSupplier;
 
-/** Auto-configuration for the JDBC fencing guard, and for the listener that tracks completed transactions. */
+/** Auto-configuration for fenced locks and the JDBC fencing guard. */
 @AutoConfiguration(afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4})
 @ConditionalOnClass({
     DataSource.class,
@@ -30,31 +37,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
     DataSourceScriptDatabaseInitializer.class
 })
 @EnableConfigurationProperties(CoordinationProperties.class)
-@Import(DataSources.class)
+@Import({CommonConfiguration.class, DataSources.class})
 public final class JdbcFencingAutoConfiguration {
-
-    /**
-     * Adds {@link EndedTransactions} to every transaction manager. Spring Boot adds listeners only to the transaction
-     * managers that it auto-configures.
-     */
-    static final class EndedTransactionsRegistrar implements BeanPostProcessor {
-
-        private final EndedTransactions listener = new EndedTransactions();
-
-        @Override
-        public Object postProcessAfterInitialization(Object bean, String beanName) {
-            if (bean instanceof ConfigurableTransactionManager transactionManager) {
-                transactionManager.addListener(listener);
-            }
-            return bean;
-        }
-    }
-
-    @Bean
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static EndedTransactionsRegistrar coordinationEndedTransactionsRegistrar() {
-        return new EndedTransactionsRegistrar();
-    }
 
     @Bean
     @Conditional(SingleDataSourceCondition.class)
@@ -70,5 +54,44 @@ public final class JdbcFencingAutoConfiguration {
     JdbcFencingGuard coordinationJdbcFencingGuard(DataSources databases) {
         FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
         return new JdbcFencingGuard(databases.forTransactions(Table.FENCE), table);
+    }
+
+    /** Lazy, so that an application without fenced locks has neither its connection nor its timer. */
+    @Bean
+    @Lazy
+    FenceSweeper coordinationFenceSweeper(
+            DataSources databases,
+            ObjectProvider<DataSource> dataSource,
+            ObjectProvider<JdbcFencingGuard> guard,
+            LocalInstance instance) {
+        // The guard waits for the initialization of its table
+        guard.forEach(initialized -> {});
+        FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
+        return new FenceSweeper(
+                JdbcFencingGuard.createFenceStore(dataSource.getIfUnique(), table),
+                instance.time(),
+                instance.scheduler());
+    }
+
+    @Bean
+    TransactionFences coordinationTransactionFences(
+            ObjectProvider<FenceSweeper> sweeper,
+            ObjectProvider<LoadedEntities> entities,
+            CoordinationProperties properties) {
+        return new TransactionFences(
+                SingletonSupplier.of(() -> sweeper.getObject().store())::obtain,
+                SingletonSupplier.of(() -> Optional.ofNullable(entities.getIfUnique()))::obtain,
+                properties.locks().fenced());
+    }
+
+    @Bean
+    JdbcMethodFencing coordinationMethodFencing(TransactionFences fences, ListableBeanFactory beans) {
+        return new JdbcMethodFencing(fences, beans);
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static FencedManagers coordinationFencedTransactionManagers() {
+        return new FencedManagers();
     }
 }

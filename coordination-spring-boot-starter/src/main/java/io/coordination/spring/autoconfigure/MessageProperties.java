@@ -25,6 +25,8 @@ import org.springframework.util.unit.DataSize;
  *     they continue without it.
  * @param topics Settings by topic. They override the settings in the code.
  * @param retention How long the messages of a durable topic are retained while no listener is registered for it.
+ * @param strictTransactions Whether startup fails, rather than warns, if the transaction that a listener declares
+ *     cannot also record its message.
  */
 public record MessageProperties(
         @DefaultValue("1024") int window,
@@ -32,11 +34,23 @@ public record MessageProperties(
         @DefaultValue("16MB") DataSize bufferedBytes,
         @DefaultValue("30s") Duration patience,
         @DefaultValue Map<String, Topic> topics,
-        @DefaultValue("7d") Duration retention) {
+        @DefaultValue("7d") Duration retention,
+        @DefaultValue("false") boolean strictTransactions) {
 
     @ConstructorBinding
     public MessageProperties {
         topics = Map.copyOf(topics);
+    }
+
+    /** Creates properties that only warn about the transactions of listeners. */
+    public MessageProperties(
+            int window,
+            DataSize unhandledBytes,
+            DataSize bufferedBytes,
+            Duration patience,
+            Map<String, Topic> topics,
+            Duration retention) {
+        this(window, unhandledBytes, bufferedBytes, patience, topics, retention, false);
     }
 
     /** Creates properties with the default retention. */

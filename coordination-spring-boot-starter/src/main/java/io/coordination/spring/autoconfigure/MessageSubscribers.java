@@ -59,6 +59,11 @@ final class MessageSubscribers implements SubscriberRegistry {
         return onceRequirements.findProblem(topic);
     }
 
+    @Override
+    public boolean hasStrictTransactions() {
+        return onceRequirements.properties().strictTransactions();
+    }
+
     /**
      * Registers an observer so that startup waits until the synchronizer has joined the other instances. Other
      * instances do not retain messages for an instance that has not joined.

@@ -25,6 +25,7 @@ final class StarterHints implements RuntimeHintsRegistrar {
             "com.zaxxer.hikari.HikariDataSource",
             "io.lettuce.core.RedisClient",
             "io.r2dbc.spi.Connection",
+            "jakarta.persistence.EntityManager",
             "jakarta.persistence.FindOption",
             "kotlin.reflect.full.KCallables",
             "kotlinx.coroutines.reactor.MonoKt",
@@ -35,6 +36,7 @@ final class StarterHints implements RuntimeHintsRegistrar {
             "org.springframework.integration.support.locks.DistributedLock",
             "org.springframework.integration.support.locks.LockRegistry",
             "org.springframework.jdbc.core.JdbcTemplate",
+            "org.springframework.orm.jpa.EntityManagerHolder",
             "org.springframework.transaction.TransactionExecution",
             "reactor.core.publisher.Mono",
             "redis.clients.jedis.Jedis",
@@ -74,6 +76,14 @@ final class StarterHints implements RuntimeHintsRegistrar {
             hints.proxies()
                     .registerJdkProxy(
                             TypeReference.of("io.r2dbc.spi.Connection"), TypeReference.of("io.r2dbc.spi.Wrapped"));
+        }
+        for (String event :
+                List.of("Load", "Persist", "PreUpdate", "PreDelete", "PreCollectionUpdate", "PreCollectionRemove")) {
+            hints.reflection()
+                    .registerTypeIfPresent(
+                            classLoader,
+                            "org.hibernate.event.spi." + event + "Event",
+                            MemberCategory.INVOKE_PUBLIC_METHODS);
         }
         OPTIONAL_LIBRARY_CLASSES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
     }

@@ -1,5 +1,9 @@
 package io.coordination.spring.fresh;
 
+import io.coordination.spring.internal.fresh.MyBatisCacheClearer;
+import io.coordination.spring.internal.fresh.PersistenceContextRefresher;
+import io.coordination.spring.internal.fresh.StaleReadWarnings;
+import io.coordination.spring.internal.fresh.TransactionSnapshotChecker;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;

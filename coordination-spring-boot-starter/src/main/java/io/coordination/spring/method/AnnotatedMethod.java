@@ -20,6 +20,10 @@ record AnnotatedMethod(
         return lock == null ? List.of() : lock.declaredLocks();
     }
 
+    boolean isFenced() {
+        return declaredLocks().stream().anyMatch(declared -> declared.options().fenced());
+    }
+
     /** Chooses how to run calls, based on the annotations and the method's return type. */
     MethodCall call(RunningTransaction transaction) {
         MethodCall call = MethodCall.PROCEED;

@@ -7,6 +7,7 @@ import io.coordination.annotation.WithLock;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.internal.fencing.MethodFencing;
 import io.coordination.spring.job.JobFinder;
 import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.job.ScheduledMethod;
@@ -57,6 +58,7 @@ final class AnnotatedMethods implements JobFinder {
     private final Supplier<AtomicOperationExecutor> executor;
     private final Supplier<InstanceCoordinator> coordinator;
 
+    private final Supplier<MethodFencing> fencing;
     private volatile boolean jobFound;
 
     AnnotatedMethods(
@@ -67,7 +69,8 @@ final class AnnotatedMethods implements JobFinder {
             ScheduledCalls scheduledCalls,
             Supplier<DistributedLockManager> locks,
             Supplier<AtomicOperationExecutor> executor,
-            Supplier<InstanceCoordinator> coordinator) {
+            Supplier<InstanceCoordinator> coordinator,
+            Supplier<MethodFencing> fencing) {
         this.beans = beans;
         this.configuredLocks = configuredLocks;
         this.transaction = transaction;
@@ -76,6 +79,7 @@ final class AnnotatedMethods implements JobFinder {
         this.locks = locks;
         this.executor = executor;
         this.coordinator = coordinator;
+        this.fencing = fencing;
     }
 
     /**
@@ -112,7 +116,38 @@ final class AnnotatedMethods implements JobFinder {
             throw new InvalidAnnotationException(
                     problems.stream().map(problem -> location + ": " + problem).toList());
         }
-        return Signatures.isCoroutine(method) ? CoroutineCall.of(method, annotated) : annotated.call(transaction);
+        if (Signatures.isCoroutine(method)) {
+            return CoroutineCall.of(method, annotated);
+        }
+        MethodCall call = annotated.call(transaction);
+        Supplier<Runnable> aroundCall = annotated.isFenced() ? fencing.get().aroundCalls(method, targetClass) : null;
+        return aroundCall == null
+                ? call
+                : current -> {
+                    Runnable afterCall = aroundCall.get();
+                    try {
+                        return call.run(current);
+                    } finally {
+                        afterCall.run();
+                    }
+                };
+    }
+
+    /** Adds the reasons why the method's locks cannot be fenced to {@code problems}. */
+    void validateFencing(AnnotatedMethod annotated, Class<?> targetClass, List<String> problems) {
+        LockedMethod lock = annotated.lock();
+        if (lock != null && annotated.isFenced()) {
+            boolean isRequired = lock.declaredLocks().stream().anyMatch(DeclaredLock::requiresFencing);
+            fencing.get()
+                    .validate(
+                            new MethodFencing.FencedMethod(
+                                    lock.method(),
+                                    targetClass,
+                                    isRequired,
+                                    lock.returnType().isPublisher() && !Signatures.isCoroutine(lock.method()),
+                                    Signatures.isCoroutine(lock.method())),
+                            problems);
+        }
     }
 
     @Override

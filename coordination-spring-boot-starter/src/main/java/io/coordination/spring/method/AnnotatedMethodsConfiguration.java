@@ -6,6 +6,7 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.internal.fencing.MethodFencing;
 import io.coordination.spring.job.ScheduledCalls;
 import io.r2dbc.spi.ConnectionFactory;
 import jakarta.validation.executable.ExecutableValidator;
@@ -67,7 +68,8 @@ public final class AnnotatedMethodsConfiguration {
             ObjectProvider<DurableOperations> journal,
             ObjectProvider<DistributedLockManager> locks,
             ObjectProvider<AtomicOperationExecutor> operations,
-            ObjectProvider<InstanceCoordinator> coordinators) {
+            ObjectProvider<InstanceCoordinator> coordinators,
+            ObjectProvider<MethodFencing> fencing) {
         return new AnnotatedMethods(
                 beans,
                 configuredLocks,
@@ -76,7 +78,8 @@ public final class AnnotatedMethodsConfiguration {
                 scheduledCalls,
                 SingletonSupplier.of(locks::getObject),
                 SingletonSupplier.of(operations::getObject),
-                SingletonSupplier.of(coordinators::getObject));
+                SingletonSupplier.of(coordinators::getObject),
+                () -> fencing.getIfAvailable(() -> MethodFencing.NONE));
     }
 
     @Bean

@@ -136,6 +136,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                     permitValidator.check(lock.name(), lock.options().permits(), location, methodProblems);
                     warnIfKeyMissing(lock, method, location);
                 }
+                annotatedMethods.validateFencing(annotated, type, methodProblems);
                 defaultNames.check(annotated, method, beanName, location, methodProblems);
                 DurableMethod durable = annotated.operation() == null
                         ? null

@@ -1,13 +1,17 @@
 package io.coordination.spring.method;
 
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 
 /**
  * Prevents a transaction from committing under a lost lease, or in a durable operation that another instance has taken
@@ -15,8 +19,12 @@ import org.springframework.transaction.TransactionExecutionListener;
  * exception. The check thus precedes the commit even though the advice wraps the transaction. Lock managers are
  * collected as they are created, because a lookup at commit time could request a bean that the committing thread is
  * still creating.
+ *
+ * <p>Also gives each transaction manager its {@link TransactionTracker}.
  */
-final class CommitCheck implements BeanPostProcessor {
+final class CommitCheck implements BeanPostProcessor, SmartInitializingSingleton {
+
+    private final List<ConfigurableTransactionManager> transactionManagers = new CopyOnWriteArrayList<>();
 
     private final List<DistributedLockManager> lockManagers = new CopyOnWriteArrayList<>();
     private final List<DurableOperations> journals = new CopyOnWriteArrayList<>();
@@ -28,15 +36,29 @@ final class CommitCheck implements BeanPostProcessor {
     private final TransactionExecutionListener listener = new TransactionExecutionListener() {
         @Override
         public void beforeCommit(TransactionExecution transaction) {
-            lockManagers.forEach(DistributedLockManager::ensureHeld);
-            journals.forEach(DurableOperations::ensureNotAborted);
+            check();
+            ThreadTransaction committing =
+                    transaction instanceof DefaultTransactionStatus status && status.isNewSynchronization()
+                            ? ThreadTransaction.open()
+                            : null;
+            if (committing != null && committing.flushesInCommit()) {
+                // The flush may wait for row locks
+                committing.beforeCommit(CommitCheck.this::check);
+            }
         }
     };
+
+    private void check() {
+        lockManagers.forEach(DistributedLockManager::ensureHeld);
+        journals.forEach(DurableOperations::ensureNotAborted);
+    }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         if (bean instanceof ConfigurableTransactionManager transactionManager) {
             transactionManager.addListener(listener);
+            TransactionTracker.attachTo(transactionManager);
+            transactionManagers.add(transactionManager);
         }
         if (bean instanceof DistributedLockManager locks) {
             lockManagers.add(locks);
@@ -45,5 +67,11 @@ final class CommitCheck implements BeanPostProcessor {
             journals.add(journal);
         }
         return bean;
+    }
+
+    /** Moves the trackers behind the listeners that other beans have added in the meantime. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        transactionManagers.forEach(TransactionTracker::attachTo);
     }
 }

@@ -52,4 +52,9 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
         return names.getOrDefault(variables.entryFor(name), LockSettings.NONE)
                 .withDefaults(annotated.withDefaults(all));
     }
+
+    /** Like {@link #resolveSettings}, without the settings for all locks. */
+    LockSettings ownSettings(String name, LockSettings annotated) {
+        return names.getOrDefault(variables.entryFor(name), LockSettings.NONE).withDefaults(annotated);
+    }
 }

@@ -21,6 +21,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  * One {@code @WithLock} annotation of a method, merged with the settings for its name.
  *
  * @param key the key expression, or null if the name identifies a single lock
+ * @param requiresFencing whether fencing is set for this lock, rather than for all locks
  */
 record DeclaredLock(
         String name,
@@ -28,7 +29,8 @@ record DeclaredLock(
         @Nullable CallExpression key,
         LockOptions options,
         WhenBusy whenBusy,
-        OnStoreFailure onStoreFailure) {
+        OnStoreFailure onStoreFailure,
+        boolean requiresFencing) {
 
     /** Returns the resources for a call. The result is empty if the key evaluates to an empty collection. */
     List<Resource> resources(MethodInvocation invocation) {
@@ -76,7 +78,8 @@ record DeclaredLock(
         // Validates the lock name
         attributes.tryCreate("", () -> Resource.named(name));
         CallExpression key = CallExpression.read("key", "lock \"" + name + "\"", annotation.key(), attributes);
-        LockSettings settings = configuredLocks.resolveSettings(name, readSettings(annotation, attributes));
+        LockSettings annotated = readSettings(annotation, attributes);
+        LockSettings settings = configuredLocks.resolveSettings(name, annotated);
         LockOptions options = attributes.tryCreate(
                 "the settings of coordination.locks for \"" + name + "\": ",
                 () -> settings.withDefaults(LockOptions.defaults()));
@@ -86,7 +89,8 @@ record DeclaredLock(
                 key,
                 Objects.requireNonNullElse(options, LockOptions.defaults()),
                 Objects.requireNonNullElse(settings.whenBusy(), WhenBusy.FAIL),
-                Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL));
+                Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL),
+                Boolean.TRUE.equals(configuredLocks.ownSettings(name, annotated).fenced()));
     }
 
     private static LockSettings readSettings(WithLock annotation, AnnotationAttributes attributes) {
@@ -102,6 +106,7 @@ record DeclaredLock(
                 attributes.readDuration("minimumHold", annotation.minimumHold(), defaults::withMinimumHold),
                 attributes.readSingleValue("whenBusy", annotation.whenBusy()),
                 attributes.readSingleValue("onStoreFailure", annotation.onStoreFailure()),
-                attributes.validate("permits", annotation.permits(), defaults::withPermits));
+                attributes.validate("permits", annotation.permits(), defaults::withPermits),
+                attributes.readSingleValue("fenced", annotation.fenced()));
     }
 }

@@ -6,6 +6,7 @@ import io.coordination.causal.MessageHandler;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
 import io.coordination.durable.OncePerApplication;
+import io.coordination.spring.internal.transaction.ListenerTransactions;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -15,13 +16,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
 
 /** Reads the {@code @CausalListener} methods at startup, and registers them as subscribers. Not thread-safe. */
 final class ListenerMethods {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final boolean HAS_JDBC =
+            ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", ListenerMethods.class.getClassLoader());
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final ObjectProvider<Inbox> inboxProvider;
@@ -100,8 +108,24 @@ final class ListenerMethods {
         ListenerMethod listener = new ListenerMethod(beanFactory, beanName, method, parameters);
         MessageHandler<Object> handler =
                 annotation.oncePerApplication() ? new OnceListenerMethod(listener, key) : listener;
+        MessageHandler<Object> withTransaction =
+                HAS_JDBC && (annotation.oncePerApplication() || annotation.exactlyOnce())
+                        ? new ListenerTransactions(
+                                        beanFactory, method, targetClass, mismatch -> report(name, mismatch, problems))
+                                .declare(name, handler, options.inbox())
+                        : handler;
         return attributes.tryCreate(
-                "", () -> new Subscriber<>(name, topic, parameters.payloadType(), handler, options, null, null));
+                "",
+                () -> new Subscriber<>(name, topic, parameters.payloadType(), withTransaction, options, null, null));
+    }
+
+    private void report(String listener, String transactionMismatch, List<String> problems) {
+        SubscriberRegistry registry = registry();
+        if (registry != null && registry.hasStrictTransactions()) {
+            problems.add(transactionMismatch);
+        } else {
+            log.warn("The @Transactional of the listener \"{}\" cannot be honored: {}", listener, transactionMismatch);
+        }
     }
 
     private void validateOncePerApplication(CausalListener annotation, String topic, List<String> problems) {

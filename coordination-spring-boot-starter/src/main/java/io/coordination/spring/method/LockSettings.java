@@ -28,9 +28,38 @@ public record LockSettings(
         @Nullable Duration minimumHold,
         @Nullable WhenBusy whenBusy,
         @Nullable OnStoreFailure onStoreFailure,
-        @Nullable Integer permits) {
+        @Nullable Integer permits,
+        @Nullable Boolean fenced) {
 
     static final LockSettings NONE = new LockSettings(null, null, null, null, null, null, null, null, null, null);
+
+    /** Creates settings that leave fencing unset. */
+    public LockSettings(
+            @Nullable Duration lease,
+            @Nullable Duration waitAtMost,
+            @Nullable Duration retryInterval,
+            @Nullable Integer maxRetries,
+            @Nullable Duration maximumHold,
+            @Nullable OnLost onLost,
+            @Nullable Boolean renew,
+            @Nullable Duration minimumHold,
+            @Nullable WhenBusy whenBusy,
+            @Nullable OnStoreFailure onStoreFailure,
+            @Nullable Integer permits) {
+        this(
+                lease,
+                waitAtMost,
+                retryInterval,
+                maxRetries,
+                maximumHold,
+                onLost,
+                renew,
+                minimumHold,
+                whenBusy,
+                onStoreFailure,
+                permits,
+                null);
+    }
 
     /** Creates settings that leave the number of permits unset. */
     public LockSettings(
@@ -71,7 +100,8 @@ public record LockSettings(
                 firstNonNull(minimumHold, fallback.minimumHold),
                 firstNonNull(whenBusy, fallback.whenBusy),
                 firstNonNull(onStoreFailure, fallback.onStoreFailure),
-                firstNonNull(permits, fallback.permits));
+                firstNonNull(permits, fallback.permits),
+                firstNonNull(fenced, fallback.fenced));
     }
 
     // Retry settings from this source take precedence over waitAtMost from a more general source
@@ -89,7 +119,8 @@ public record LockSettings(
                 onLost == null ? defaults.onLost() : onLost,
                 renew == null ? defaults.renew() : renew,
                 minimumHold == null ? defaults.minimumHold() : minimumHold,
-                permits == null ? defaults.permits() : permits);
+                permits == null ? defaults.permits() : permits,
+                fenced == null ? defaults.fenced() : fenced);
     }
 
     private static <T> @Nullable T firstNonNull(@Nullable T specific, @Nullable T fallback) {

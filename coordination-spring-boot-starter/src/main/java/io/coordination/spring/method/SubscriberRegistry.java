@@ -24,4 +24,9 @@ public interface SubscriberRegistry {
     default @Nullable String findOncePerApplicationProblem(String topic) {
         return "oncePerApplication requires the starter's own subscriber registry.";
     }
+
+    /** {@return whether startup fails if the transaction that a listener declares cannot also record its message} */
+    default boolean hasStrictTransactions() {
+        return false;
+    }
 }

@@ -1,5 +1,6 @@
 package io.coordination.spring.method;
 
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
@@ -15,8 +16,7 @@ final class ThreadBoundTransaction implements RunningTransaction {
 
     @Override
     public boolean adopt(Lease lease) {
-        if (!TransactionSynchronizationManager.isSynchronizationActive()
-                || !TransactionSynchronizationManager.isActualTransactionActive()) {
+        if (ThreadTransaction.current() == null) {
             return false;
         }
         LeaseFrame frame = enter(lease);

@@ -177,3 +177,6 @@ create table if not exists coordination_job (
     history varchar(5000) not null,
     application varchar(255)
 );
+
+-- Changes coordination_fence, unless that has been done.
+execute immediate casewhen((select count(*) from INFORMATION_SCHEMA.COLUMNS where upper(TABLE_SCHEMA) = upper(schema()) and upper(TABLE_NAME) = upper('coordination_fence') and upper(COLUMN_NAME) = upper('used_at')) = 0, 'alter table coordination_fence add column used_at bigint', 'set @unchanged = 1');

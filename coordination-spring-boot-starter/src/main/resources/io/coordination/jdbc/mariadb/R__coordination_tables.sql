@@ -177,3 +177,9 @@ create table if not exists coordination_job (
     history varchar(5000) not null,
     application varchar(255)
 ) character set utf8mb4 collate utf8mb4_bin;
+
+-- Changes coordination_fence, unless that has been done.
+set @coordination_change = if((select count(*) from INFORMATION_SCHEMA.COLUMNS where TABLE_SCHEMA = schema() and TABLE_NAME = 'coordination_fence' and COLUMN_NAME = 'used_at') = 0, 'alter table coordination_fence add column used_at bigint', 'do 0');
+prepare coordination_change from @coordination_change;
+execute coordination_change;
+deallocate prepare coordination_change;

@@ -177,3 +177,6 @@ create table if not exists coordination_job (
     history varchar(5000) not null,
     application varchar(255)
 );
+
+-- Changes coordination_fence, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_fence''::regclass and attname = ''used_at'') = 0 then alter table coordination_fence add column used_at bigint; end if; end';

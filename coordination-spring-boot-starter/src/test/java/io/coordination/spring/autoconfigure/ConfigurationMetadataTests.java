@@ -60,6 +60,8 @@ class ConfigurationMetadataTests {
                         "coordination.side-by-side",
                         "coordination.websocket.span-instances",
                         "coordination.jdbc.state-table",
+                        "coordination.locks.fenced",
+                        "coordination.messages.strict-transactions",
                         "coordination.locks.lease",
                         "coordination.locks.max-retries",
                         "coordination.locks.maximum-hold",

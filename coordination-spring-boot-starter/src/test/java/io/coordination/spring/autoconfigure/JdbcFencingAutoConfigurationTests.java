@@ -3,8 +3,8 @@ package io.coordination.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coordination.jdbc.EndedTransactions;
 import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Resource;
@@ -121,7 +121,7 @@ class JdbcFencingAutoConfigurationTests {
                 .run(applicationContext -> assertThat(applicationContext
                                 .getBean("custom", JdbcTransactionManager.class)
                                 .getTransactionExecutionListeners())
-                        .hasAtLeastOneElementOfType(EndedTransactions.class));
+                        .hasAtLeastOneElementOfType(TransactionTracker.class));
     }
 
     @Test

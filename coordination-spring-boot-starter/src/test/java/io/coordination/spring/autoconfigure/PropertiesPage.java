@@ -24,7 +24,12 @@ final class PropertiesPage {
 
         ## Defaults
 
-        The defaults of a release never change, and this page shows them. Improved defaults are in a second set, which `coordination.defaults: v2` selects. It is a table of ordinary property values with the lowest precedence: your annotations and properties override it. The table is empty at present. It is frozen when 0.4 is released.
+        The defaults of a release never change, and this page shows them. Improved defaults are in a second set, which `coordination.defaults: v2` selects. It is a table of ordinary property values with the lowest precedence: your annotations and properties override it. It is frozen when 0.4 is released.
+
+        | property | v1 | v2 |
+        |---|---|---|
+        | `coordination.locks.fenced` | `false` | `true` |
+        | `coordination.messages.strict-transactions` | `false` | `true` |
 
         ## Environment variables
 

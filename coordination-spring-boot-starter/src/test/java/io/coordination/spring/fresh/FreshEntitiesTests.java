@@ -208,7 +208,7 @@ class FreshEntitiesTests {
         Customer persisted = Bank.newCustomer("Ann");
         bank.inTransaction(() -> {
             bank.findWallet(parent).payments.get(0).amount = 6;
-            bank.findWallet(changed).balance = 7;
+            bank.findWallet(changed).address.city = "Rome";
             addCard(bank.findWallet(withNewCard));
             bank.entityManager.remove(bank.findWallet(removed));
             bank.entityManager.persist(persisted);
@@ -219,12 +219,14 @@ class FreshEntitiesTests {
             assertThat(bank.statements).allMatch(sql -> sql.startsWith("select"));
             assertThat(bank.findWallet(parent).balance).isEqualTo(10);
             assertThat(bank.findWallet(withNewCard).balance).isEqualTo(10);
+            bank.findWallet(changed).balance++;
         });
         bank.runOnOtherInstance(other -> {
             assertThat(other.find(Wallet.class, parent).payments)
                     .extracting(Payment::amount)
                     .containsExactly(6);
-            assertThat(other.find(Wallet.class, changed).balance).isEqualTo(7);
+            assertThat(other.find(Wallet.class, changed).address.city).isEqualTo("Rome");
+            assertThat(other.find(Wallet.class, changed).balance).isEqualTo(11);
             assertThat(other.find(Wallet.class, withNewCard).card).isNotNull();
             assertThat(other.find(Wallet.class, removed)).isNull();
             assertThat(other.find(Customer.class, persisted.id)).isNotNull();

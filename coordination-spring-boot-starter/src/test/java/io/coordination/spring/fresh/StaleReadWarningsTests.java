@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.LockStatus;
+import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.spring.fresh.Model.Audited;
 import io.coordination.spring.fresh.Model.Wallet;
-import jakarta.persistence.PersistenceException;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
@@ -46,15 +45,17 @@ class StaleReadWarningsTests {
         for (int i = 0; i < 2; i++) {
             bank.runInRequest(() -> {
                 bank.findWallet(id).balance++;
+                bank.withCommittedWallet(id, wallet -> wallet.balance += 10);
                 createPaymentsProxy().first();
             });
             bank.runInRequest(() -> {
                 bank.findWallet(id).tags.add("changed");
+                bank.withCommittedWallet(id, wallet -> wallet.tags.add("tag " + Bank.newId()));
                 createPaymentsProxy().second();
             });
         }
         assertThat(log)
-                .containsOnlyOnce("Payments.first may read stale data under the lock wallet. An entity of type "
+                .containsOnlyOnce("Payments.first may read stale data under the lock wallet. The attribute balance of "
                         + Wallet.class.getName())
                 .containsOnlyOnce("Payments.second may read stale data under the lock wallet. The collection")
                 .contains("Change it only inside the lock.");
@@ -85,7 +86,7 @@ class StaleReadWarningsTests {
             assertThat(log).doesNotContain(STALE_DATA_WARNING);
             bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             bank.locks.run(inner, lease -> {});
-            assertThat(log).containsOnlyOnce("was changed before the lock");
+            assertThat(log).containsOnlyOnce("was changed both before the lock");
         }));
     }
 
@@ -161,14 +162,13 @@ class StaleReadWarningsTests {
     }
 
     @Test
-    void databaseFailureEndsCallAndReleasesLock() throws Exception {
+    void databaseFailureIsReportedButDoesNotFailTheCaller(CapturedOutput log) throws Exception {
         bank.runInRequest(() -> {
             bank.findWallet(id);
             bank.entityManager.unwrap(Session.class).doWork(connection -> connection.abort(Runnable::run));
-            assertThatThrownBy(() -> bank.locks.run(Resource.named("failing"), lease -> {}))
-                    .isInstanceOf(PersistenceException.class);
-            assertThat(bank.locks.status(Resource.named("failing")).map(LockStatus::held))
-                    .isEmpty();
+            String result = bank.locks.call(Resource.named("failing"), LockOptions.defaults(), lease -> "done");
+            assertThat(result).isEqualTo("done");
+            assertThat(log).contains(STALE_DATA_WARNING + " under the lock failing");
         });
     }
 

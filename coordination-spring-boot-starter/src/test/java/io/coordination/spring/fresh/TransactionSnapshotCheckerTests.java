@@ -7,6 +7,8 @@ import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.Resource;
+import io.coordination.spring.internal.fresh.StaleReadWarnings;
+import io.coordination.spring.internal.fresh.TransactionSnapshotChecker;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.boot.test.system.CapturedOutput;

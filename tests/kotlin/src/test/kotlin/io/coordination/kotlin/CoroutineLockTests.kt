@@ -327,6 +327,8 @@ class CoroutineLockTests {
         assertThat(isFree()).isTrue
 
         assertThat(values.map { isFree() }.toList()).containsExactly(false, false, false)
+        // The release may reserve the lock for the other instance, until that has withdrawn its refused attempt
+        eventually { isFree() }
         assertThat(values.first()).isEqualTo(seat)
         assertThat(isFree()).isTrue
     }

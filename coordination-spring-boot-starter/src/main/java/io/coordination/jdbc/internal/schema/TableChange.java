@@ -15,7 +15,7 @@ public sealed interface TableChange {
      * The changes of all releases, oldest first. A released change must stay as it is. {@code ShippedScriptsTests}
      * generates the scripts from this list.
      */
-    List<TableChange> ALL = List.of();
+    List<TableChange> ALL = List.of(new AddColumn("0.4", "coordination_fence", "used_at", "bigint"));
 
     /** The release that introduces the change, such as {@code 0.4}. */
     String release();

@@ -144,7 +144,8 @@ class MigrationToolsTests {
                 .as("without the configuration from the manual")
                 .isEmpty();
         AutomaticTables.create(database.dataSource());
-        database.jdbc().execute("insert into coordination_fence values ('1', 'seat', '', 7, null)");
+        database.jdbc()
+                .execute("insert into coordination_fence (id, lock_name, lock_key, token) values ('1', 'seat', '', 7)");
         database.jdbc().execute("drop table coordination_outbox_key");
 
         migrate(database, "spring.profiles.active=" + tool);

@@ -55,6 +55,8 @@ class ScriptsTests {
         Database database = Database.ofRelease("0.1", server).runScriptsSince("0.2");
         List<String> expected = Database.automaticSchema(server).stream()
                 .filter(line -> !line.matches("coordination_(lock|fence|state) application .*"))
+                // A column that was added later is one position further to the front
+                .map(line -> line.replaceFirst("^(coordination_fence used_at .*) 6$", "$1 5"))
                 .toList();
         assertThat(database.describeSchema()).isEqualTo(expected);
 

@@ -1,0 +1,21 @@
+package io.coordination;
+
+/**
+ * Thrown instead of committing a transaction that the database has already rolled back. That happens after an error
+ * that the application has caught: after any error on PostgreSQL, and after a deadlock on MariaDB, MySQL and H2.
+ * Nothing of the transaction is committed.
+ */
+public final class TransactionAbortedException extends CoordinationException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Creates an exception for the transaction with the given name, which may be empty. */
+    public TransactionAbortedException(String transactionName) {
+        super(
+                "The transaction " + (transactionName.isEmpty() ? "" : transactionName + " ")
+                        + "is not committed: the database has rolled it back after an error that the application"
+                        + " caught. Let such errors end the transaction, or run the statement that may fail in a"
+                        + " transaction with the propagation NESTED or REQUIRES_NEW.",
+                null);
+    }
+}

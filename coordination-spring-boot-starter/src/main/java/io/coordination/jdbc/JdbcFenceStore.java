@@ -1,0 +1,270 @@
+package io.coordination.jdbc;
+
+import io.coordination.jdbc.internal.transaction.DriverTransactionStatus;
+import io.coordination.jdbc.internal.transaction.FenceStore;
+import io.coordination.jdbc.internal.transaction.IsolationLevels;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionConnection;
+import io.coordination.lock.Lease;
+import io.coordination.lock.StaleTokenException;
+import io.coordination.runtime.Workers;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Fences transactions in the application's database with {@link FenceRows}. Any other database, such as that of a
+ * tenant, has no such table, so there it uses {@link AdvisoryLocks}.
+ *
+ * <p>Locking a row costs the transaction a round trip. On PostgreSQL under {@code READ COMMITTED}, the tokens are
+ * instead stored in a batch before the transaction begins, and confirmed in the round trip of its commit.
+ */
+final class JdbcFenceStore implements FenceStore {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int BATCH_SIZE = 200;
+
+    /** With more, the one statement that confirms them would be slower than locking each. */
+    private static final int MAX_RAISED_LEASES = 100;
+
+    /** @param rows null if the database is not supported */
+    private record Database(@Nullable FenceRows rows, boolean raisesAhead) {}
+
+    /** The connections to the application's database, unless it has several. */
+    private record Home(DedicatedConnections connections, AutoCommitRunner runner, CallersTransaction statements) {}
+
+    private final FenceTable table;
+    private final FeatureTables tables;
+
+    private final @Nullable Home home;
+    private final RequestBatcher<List<Lease>, List<Lease>> raises;
+
+    /** Reads on a worker, because the calling thread may have chosen a tenant. */
+    private final RequestBatcher<Home, Database> databaseReads;
+
+    private volatile @Nullable Database database;
+
+    JdbcFenceStore(@Nullable DataSource dataSource, FenceTable table) {
+        this.table = table;
+        this.tables = new FeatureTables(table.name(), FenceTable.DEFAULT_NAME);
+
+        if (dataSource == null || KnownDataSources.isRouted(dataSource)) {
+            home = null;
+        } else {
+            DedicatedConnections connections = DedicatedConnections.forFences(dataSource, table);
+            home = new Home(
+                    connections,
+                    new AutoCommitRunner(connections, TIMEOUT, tables),
+                    new CallersTransaction(dataSource, tables));
+        }
+        Executor workers = Workers.onDemand("coordination-fences");
+        raises = new RequestBatcher<>(workers, BATCH_SIZE, this::raiseAll);
+        databaseReads = new RequestBatcher<>(workers, Integer.MAX_VALUE, batch -> {
+            Database found = readDatabase(batch.get(0));
+            return request -> found;
+        });
+    }
+
+    private Database database(Home known) {
+        Database found = database;
+        try {
+            return found == null ? databaseReads.send(known) : found;
+        } catch (DataAccessException failure) {
+            throw tables.translateFailure(failure, "A fenced lock needs the table of the fencing guard, but ");
+        }
+    }
+
+    private Database readDatabase(Home known) {
+        Database found = database;
+        if (found != null) {
+            return found;
+        }
+        found = known.runner().run(jdbc -> {
+            if (Dialect.of(jdbc) instanceof GenericDialect) {
+                return new Database(null, false);
+            }
+            FenceRows rows = FenceRows.read(jdbc, table);
+            if (!rows.hasUsedAt()) {
+                log.warn(
+                        "The table {} lacks the column used_at, so the rows of fenced locks are never deleted. Run the"
+                                + " starter's scripts for release 0.4, then restart this instance.",
+                        table.name());
+            }
+            // Callers may hold all connections of the pool while they wait, so a batch needs connections of its own
+            return new Database(
+                    rows,
+                    rows.format().dialect().canPipeline(jdbc)
+                            && Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
+                                    known.connections().isUsable())));
+        });
+        database = found;
+        return found;
+    }
+
+    @Override
+    public boolean prepare() {
+        try {
+            return home == null || database(home).rows() != null;
+        } catch (DataAccessException unavailable) {
+            log.debug("The database of fenced locks does not respond yet", unavailable);
+            return true;
+        }
+    }
+
+    @Override
+    public List<Lease> raise(List<Lease> leases) {
+        Database known = database;
+        return known != null && known.raisesAhead() && leases.size() <= MAX_RAISED_LEASES
+                ? raises.send(leases)
+                : List.of();
+    }
+
+    /** Does not fail, because the batcher would then repeat parts of the batch while their callers wait. */
+    private Function<List<Lease>, List<Lease>> raiseAll(List<List<Lease>> requests) {
+        List<Lease> leases = requests.stream().flatMap(List::stream).toList();
+        try {
+            Set<Lease> raised =
+                    runOutside((rows, jdbc) -> rows.raise(jdbc, leases)).orElse(Set.of());
+            return request -> request.stream().filter(raised::contains).toList();
+        } catch (DataAccessException failure) {
+            log.debug("Could not store fencing tokens ahead of their transactions", failure);
+            return request -> List.of();
+        }
+    }
+
+    private <T> Optional<T> runOutside(BiFunction<FenceRows, JdbcTemplate, T> statements) {
+        Database known = database;
+        FenceRows rows = known == null ? null : known.rows();
+        return home == null || rows == null
+                ? Optional.empty()
+                : Optional.of(home.runner().run(jdbc -> statements.apply(rows, jdbc)));
+    }
+
+    @Override
+    public boolean checkAtCommit(ThreadTransaction transaction, List<Lease> raised) {
+        FenceRows rows = home == null || transaction.connection() == null ? null : findRows(home, transaction);
+        if (home == null || rows == null) {
+            return false;
+        }
+        CallersTransaction statements = home.statements();
+        // With a snapshot, the confirmation would conflict with that of an inner transaction
+        if (Snapshot.of(statements).level() >= Connection.TRANSACTION_REPEATABLE_READ) {
+            return false;
+        }
+        transaction.watch();
+        transaction.beforeCommit(() -> {
+            Sql confirmation = rows.confirmation(raised);
+            Lease first = raised.get(0);
+            Supplier<RuntimeException> failure = () -> new StaleTokenException(first.resource(), first.token());
+            if (!statements.requireWithCommit(confirmation, CallersTransaction.Planning.CACHED, raised.size(), failure)
+                    && statements.runInside(jdbc -> jdbc.update(confirmation.text(), confirmation.values()))
+                            != raised.size()) {
+                throw failure.get();
+            }
+        });
+        return true;
+    }
+
+    /** Returns the table if the transaction runs in its database, and otherwise null. */
+    private @Nullable FenceRows findRows(Home known, ThreadTransaction transaction) {
+        if (known.statements().find() != transaction) {
+            return null;
+        }
+        if (database == null) {
+            // Callers that wait for this lock may hold all connections of the pool
+            known.statements()
+                    .runInside(jdbc -> jdbc.execute((Connection borrowed) -> {
+                        known.connections().verifyAgainst(borrowed);
+                        return borrowed;
+                    }));
+        }
+        FenceRows rows = database(known).rows();
+        return rows != null
+                        && rows.url()
+                                .equals(known.statements().runInside(jdbc -> jdbc.execute(DedicatedConnections::urlOf)))
+                ? rows
+                : null;
+    }
+
+    @Override
+    public Protection lock(ThreadTransaction transaction, List<Lease> leases) {
+        FenceRows rows = home == null ? null : findRows(home, transaction);
+        if (home != null && rows != null) {
+            lockRows(transaction, home.statements(), rows, leases);
+            return Protection.CURRENT;
+        }
+        TransactionConnection connection = transaction.connection();
+        DataSource dataSource = connection == null ? null : connection.dataSource();
+        if (connection == null || dataSource == null) {
+            boolean writesToDatabase = transaction.flushesInCommit()
+                    || home != null && home.statements().find() == transaction;
+            return writesToDatabase ? Protection.UNSUPPORTED : Protection.NO_DATABASE;
+        }
+        CallersTransaction statements = new CallersTransaction(dataSource, tables);
+        AdvisoryLocks.warnIfRoutedLazily(dataSource, connection);
+        boolean isSnapshotTaken = Snapshot.of(statements).isTaken();
+        if (!AdvisoryLocks.lock(transaction, connection, statements, table.application(), leases)) {
+            return Protection.UNSUPPORTED;
+        }
+        return isSnapshotTaken ? Protection.SNAPSHOT_UNKNOWN : Protection.CURRENT;
+    }
+
+    private static void lockRows(
+            ThreadTransaction transaction, CallersTransaction statements, FenceRows rows, List<Lease> leases) {
+        Snapshot snapshot = Snapshot.of(statements);
+        // Under SERIALIZABLE, MariaDB and MySQL have no snapshot, and the others report the conflict
+        boolean comparesVersions = snapshot.isTaken() && snapshot.level() == Connection.TRANSACTION_REPEATABLE_READ;
+        for (Lease lease : leases) {
+            HighWaterMarkUpdate update = rows.toUpdate(lease);
+
+            statements.runInside(jdbc -> {
+                if (comparesVersions) {
+                    rows.lockIfUnchanged(jdbc, lease, update);
+                } else {
+                    rows.lock(jdbc, lease, update);
+                }
+                return update;
+            });
+            transaction.watch(update.id(), () -> statements.runInside(update::isStored));
+        }
+    }
+
+    /** @param isTaken whether the transaction has a snapshot for all its statements, and may have taken it already */
+    private record Snapshot(int level, boolean isTaken) {
+
+        static Snapshot of(CallersTransaction statements) {
+            return statements.runInside(jdbc -> jdbc.execute((Connection connection) -> {
+                boolean mayHaveRead = DriverTransactionStatus.mayHaveRunStatements(connection);
+                int level = IsolationLevels.of(statements.dataSource(), connection);
+                return new Snapshot(level, mayHaveRead && level >= Connection.TRANSACTION_REPEATABLE_READ);
+            }));
+        }
+    }
+
+    @Override
+    public void sweep() {
+        while (runOutside(FenceRows::sweep).orElse(false)) {
+            log.debug("Deleted a batch of unused rows of fenced locks");
+        }
+    }
+
+    @Override
+    public void close() {
+        if (home != null) {
+            home.connections().close();
+        }
+    }
+}

@@ -1,0 +1,461 @@
+package io.coordination.jdbc.internal.transaction;
+
+import io.coordination.TransactionAbortedException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * A Spring transaction of the calling thread. Every feature asks here whether it runs inside a transaction, and how
+ * that transaction has ended.
+ *
+ * <p>Spring calls {@code afterCommit} even if the database had already rolled the transaction back. So if work depends
+ * on the outcome, this class asks the database just before the commit, and prevents such a commit. JPA flushes inside
+ * its commit, so "just before" means after that flush.
+ *
+ * <p>A {@link TransactionTracker} creates the instance when the transaction begins. For a manager without a tracker,
+ * the first caller creates it. Its checks then run in Spring's {@code beforeCommit}, and Spring's status is final.
+ *
+ * <p>Only the transaction's thread may use an instance, unless a method says otherwise.
+ */
+public final class ThreadTransaction {
+
+    private static final boolean HAS_JDBC = isPresent("org.springframework.jdbc.core.JdbcTemplate");
+    private static final boolean HAS_JPA = isPresent("jakarta.persistence.EntityManager")
+            && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
+    private static final boolean HAS_HIBERNATE = HAS_JPA && isPresent("org.hibernate.Session");
+
+    private static final ThreadLocal<@Nullable ThreadTransaction> INNERMOST = new ThreadLocal<>();
+
+    /** The listener of a transaction's manager. */
+    interface Tracker {
+
+        /** Whether no other code can run between the checks of the transaction and the manager's commit. */
+        boolean isLastBeforeCommit(ThreadTransaction transaction);
+    }
+
+    private enum Phase {
+        RUNNING,
+        /** The manager has begun to commit or to roll back. JPA may still flush. */
+        COMPLETING,
+        ENDED
+    }
+
+    private final @Nullable ThreadTransaction outer = innermost();
+    private final Thread thread = Thread.currentThread();
+    private final String name =
+            Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "");
+    private final boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+
+    /** Null if the manager has no tracker. */
+    private final @Nullable DefaultTransactionStatus status;
+
+    /** Null for JTA, and for transactions of other resources than a database. */
+    private final @Nullable TransactionConnection connection;
+
+    private final @Nullable HibernateTransaction hibernate;
+    final RollbackWatch rollbackWatch;
+
+    private final Map<Object, Object> attributes = new HashMap<>(0);
+    private final List<Runnable> commitActions = new ArrayList<>(0);
+
+    /** Registered when the transaction resumes, because Spring accepts them only for the innermost transaction. */
+    private final List<TransactionSynchronization> pendingSynchronizations = new ArrayList<>(0);
+
+    /** The tracker whose callbacks count, if the manager has several. */
+    @Nullable
+    Tracker tracker;
+
+    private volatile Phase phase = Phase.RUNNING;
+    private boolean isSuspended;
+    private @Nullable Runnable pipelinedCommit;
+    private boolean isCommitSent;
+    private volatile boolean isVerified;
+
+    /** The reason why the transaction must not commit, which its caller has yet to receive. */
+    private @Nullable RuntimeException failure;
+
+    private ThreadTransaction(@Nullable DefaultTransactionStatus status) {
+        this.status = status;
+        this.connection =
+                !HAS_JDBC ? null : status == null ? TransactionConnection.find() : TransactionConnection.of(status);
+        this.hibernate = HAS_HIBERNATE && status != null ? HibernateTransaction.find(this::isSessionOfOuter) : null;
+        this.rollbackWatch = new RollbackWatch(isReadOnly ? null : connection, status != null);
+    }
+
+    static ThreadTransaction begin(@Nullable DefaultTransactionStatus status) {
+        ThreadTransaction transaction = new ThreadTransaction(status);
+        TransactionSynchronizationManager.registerSynchronization(transaction.new Lifecycle());
+        INNERMOST.set(transaction);
+        return transaction;
+    }
+
+    private static boolean isPresent(String className) {
+        return ClassUtils.isPresent(className, ThreadTransaction.class.getClassLoader());
+    }
+
+    private boolean isSessionOfOuter(Object session) {
+        return outer != null
+                && (outer.hibernate != null && outer.hibernate.hasSession(session) || outer.isSessionOfOuter(session));
+    }
+
+    // ---- finding the transaction
+
+    /**
+     * Returns the innermost transaction that accepts callbacks, or null if there is none. Within an {@code afterCommit}
+     * callback, that is the transaction that has just ended.
+     */
+    public static @Nullable ThreadTransaction current() {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()
+                || !TransactionSynchronizationManager.isSynchronizationActive()) {
+            return null;
+        }
+        ThreadTransaction innermost = innermost();
+        boolean isCurrent = innermost != null
+                && !innermost.isSuspended
+                && (innermost.phase != Phase.ENDED || innermost.connection == null || innermost.connection.isBound());
+        return isCurrent ? innermost : begin(null);
+    }
+
+    /** Returns the innermost transaction if writes are still committed or rolled back with it, and otherwise null. */
+    public static @Nullable ThreadTransaction open() {
+        ThreadTransaction current = current();
+        return current != null && current.isOpen() ? current : null;
+    }
+
+    /** Returns the open transaction in which statements on the data source take part, or null if there is none. */
+    public static @Nullable ThreadTransaction on(DataSource dataSource) {
+        ThreadTransaction current = current();
+        if (current == null) {
+            return null;
+        }
+        for (ThreadTransaction candidate = current; candidate != null; candidate = candidate.outer) {
+            if (candidate.connection != null && candidate.connection.isBoundTo(dataSource)) {
+                return candidate.isOpen() ? candidate : null;
+            }
+        }
+        return current.isOpen() && TransactionConnection.takesPart(dataSource) ? current : null;
+    }
+
+    static @Nullable ThreadTransaction of(Object status) {
+        ThreadTransaction innermost = innermost();
+        return innermost != null && innermost.status == status ? innermost : null;
+    }
+
+    /** Returns the innermost transaction that is known to this class, even if it is suspended or has ended. */
+    public static @Nullable ThreadTransaction innermost() {
+        ThreadTransaction innermost = INNERMOST.get();
+        // A tracker misses the end of a transaction if an earlier listener throws
+        while (innermost != null && innermost.status != null && innermost.status.isCompleted()) {
+            innermost = innermost.outer;
+            INNERMOST.set(innermost);
+        }
+        return innermost;
+    }
+
+    void forget() {
+        if (INNERMOST.get() == this) {
+            INNERMOST.set(outer);
+        }
+        if (hibernate != null) {
+            hibernate.stopObserving();
+        }
+    }
+
+    // ---- state
+
+    public boolean isOpen() {
+        return phase == Phase.RUNNING || phase == Phase.COMPLETING && (hibernate == null || hibernate.isInProgress());
+    }
+
+    /**
+     * Whether the calling thread would have to end this transaction, and so must not wait for it. Any thread may ask.
+     */
+    public boolean isOpenOnCallingThread() {
+        return thread == Thread.currentThread() && isOpen();
+    }
+
+    /** Whether the manager has begun to commit or to roll back. Any thread may ask. */
+    public boolean isCompleting() {
+        return phase != Phase.RUNNING;
+    }
+
+    public boolean isReadOnly() {
+        return isReadOnly;
+    }
+
+    public boolean isInSavepoint() {
+        return rollbackWatch.isInSavepoint();
+    }
+
+    /** Returns the transaction that was innermost when this one began, or null if there was none. */
+    public @Nullable ThreadTransaction outer() {
+        return outer;
+    }
+
+    /** Returns null for JTA, and for transactions of other resources than a database. */
+    public @Nullable TransactionConnection connection() {
+        return connection;
+    }
+
+    /** Returns the object that a feature keeps for this transaction, and creates it on first use. */
+    @SuppressWarnings("unchecked") // each key is used with one type
+    public <T> T attribute(Object key, Function<ThreadTransaction, T> factory) {
+        Object existing = attributes.get(key);
+        if (existing != null) {
+            return (T) existing;
+        }
+        T created = factory.apply(this);
+        attributes.put(key, created);
+        return created;
+    }
+
+    /** Writes the pending changes of JPA if the value contains entities, because that sets their versions and ids. */
+    public void flushIfEntitiesIn(@Nullable Object value) {
+        if (HAS_JPA
+                && status != null
+                && phase == Phase.RUNNING
+                && !isReadOnly
+                && (hibernate == null || hibernate.mayFlush())
+                && EntitySearch.containsEntity(value)) {
+            status.flush();
+        }
+    }
+
+    public void register(TransactionSynchronization synchronization) {
+        if (isSuspended) {
+            pendingSynchronizations.add(synchronization);
+        } else {
+            TransactionSynchronizationManager.registerSynchronization(synchronization);
+        }
+    }
+
+    // ---- the commit
+
+    /** From now on, the commit fails if the database has rolled the transaction back on its own. */
+    public void watch() {
+        if (isOpen()) {
+            rollbackWatch.start();
+        }
+    }
+
+    /**
+     * Like {@link #watch()}, for a caller that has just written a row, which saves a round trip.
+     *
+     * @param row identifies the row; a later check of the same row replaces this one
+     */
+    public void watch(Object row, BooleanSupplier isStillStored) {
+        rollbackWatch.start(row, isStillStored);
+    }
+
+    /**
+     * Makes sure just before the commit that the server has not closed the connection. Otherwise, the outcome would be
+     * unknown after a timeout of the server.
+     */
+    public void requireLiveConnection() {
+        rollbackWatch.requireLiveConnection();
+    }
+
+    /** Runs the action just before the commit. If it throws, the transaction is rolled back. */
+    public void beforeCommit(Runnable action) {
+        if (isCommitSent) {
+            action.run();
+        } else {
+            commitActions.add(action);
+        }
+    }
+
+    /** Whether JPA will flush after the manager's listeners have been told of the commit. */
+    public boolean flushesInCommit() {
+        return hibernate != null;
+    }
+
+    /**
+     * Lets the given action send the commit, together with a last statement. This saves a round trip, and the process
+     * cannot pause between the two. The manager's own commit then sends nothing.
+     *
+     * @return false if other code could still run before the manager's commit, or another statement has that place
+     */
+    public boolean commitWith(Runnable statementAndCommit) {
+        boolean isPossible = pipelinedCommit == null
+                && !isCommitSent
+                && !rollbackWatch.isInSavepoint()
+                && tracker != null
+                && tracker.isLastBeforeCommit(this);
+        if (isPossible) {
+            pipelinedCommit = statementAndCommit;
+        }
+        return isPossible;
+    }
+
+    /** Prevents the commit. The caller of the transaction receives the exception when the transaction ends. */
+    public void fail(RuntimeException reason) {
+        if (failure == null) {
+            failure = reason;
+        }
+    }
+
+    /**
+     * Returns the exception to throw from within a flush. The flush of a commit would wrap the given one beyond
+     * recognition, so the tracker throws that one again after the rollback.
+     */
+    public RuntimeException toFlushFailure(RuntimeException reason) {
+        if (hibernate == null || phase == Phase.RUNNING) {
+            return reason;
+        }
+        fail(reason);
+        return HibernateTransaction.toRollbackCause(reason);
+    }
+
+    @Nullable
+    RuntimeException takeFailure() {
+        RuntimeException reason = failure;
+        failure = null;
+        return reason;
+    }
+
+    /** Called when the manager is about to commit. */
+    void prepareCommit() {
+        RuntimeException reason = takeFailure();
+        if (reason != null) {
+            throw reason;
+        }
+        if (hibernate == null) {
+            verifyAndSend();
+            return;
+        }
+        hibernate.afterFlush(() -> {
+            try {
+                verifyAndSend();
+                phase = Phase.ENDED;
+            } catch (RuntimeException refusal) {
+                throw toFlushFailure(refusal);
+            }
+        });
+    }
+
+    private void verifyAndSend() {
+        BooleanSupplier commitIfIntact = rollbackWatch.checkWithCommit();
+        boolean checksWithCommit = commitIfIntact != null
+                && commitWith(() -> {
+                    if (!commitIfIntact.getAsBoolean()) {
+                        isCommitSent = false;
+                        throw new TransactionAbortedException(name);
+                    }
+                });
+        if (!checksWithCommit && rollbackWatch.hasRolledBack()) {
+            throw new TransactionAbortedException(name);
+        }
+        // An action may add further actions
+        for (int i = 0; i < commitActions.size(); i++) {
+            commitActions.get(i).run();
+        }
+        isVerified = rollbackWatch.isReliable();
+        rollbackWatch.beforeCommitIsSent();
+        isCommitSent = true;
+        if (pipelinedCommit != null) {
+            pipelinedCommit.run();
+        }
+    }
+
+    void markEnded() {
+        phase = Phase.ENDED;
+    }
+
+    // ---- the outcome
+
+    /** Whether the database was asked before the commit, so that Spring's {@code afterCommit} can be trusted. */
+    boolean isVerified() {
+        return isVerified;
+    }
+
+    /**
+     * Corrects the status that Spring reports. That status depends on the type of the exception, and on whether a
+     * rollback on a closed connection has failed.
+     */
+    int correct(int reportedStatus) {
+        if (status == null || reportedStatus == TransactionSynchronization.STATUS_COMMITTED) {
+            return reportedStatus;
+        }
+        if (!isCommitSent) {
+            return TransactionSynchronization.STATUS_ROLLED_BACK;
+        }
+        return rollbackWatch.statusAfterFailedCommit(reportedStatus);
+    }
+
+    /** Runs before all other synchronizations, so that their {@code afterCommit} counts as outside the transaction. */
+    private final class Lifecycle implements TransactionSynchronization, PriorityOrdered {
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void suspend() {
+            isSuspended = true;
+        }
+
+        @Override
+        public void resume() {
+            isSuspended = false;
+            pendingSynchronizations.forEach(TransactionSynchronizationManager::registerSynchronization);
+            pendingSynchronizations.clear();
+        }
+
+        @Override
+        public void savepoint(Object savepoint) {
+            rollbackWatch.onSavepoint(savepoint);
+        }
+
+        @Override
+        public void savepointRollback(Object savepoint) {
+            rollbackWatch.onRollbackTo(savepoint);
+        }
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            if (status == null) {
+                prepareCommit();
+            }
+        }
+
+        /** Without a tracker, this is the last callback that is sure to run on the transaction's thread. */
+        @Override
+        public void beforeCompletion() {
+            if (phase == Phase.RUNNING) {
+                phase = Phase.COMPLETING;
+            }
+            forgetIfUntracked();
+        }
+
+        @Override
+        public void afterCommit() {
+            markEnded();
+            forgetIfUntracked();
+        }
+
+        @Override
+        public void afterCompletion(int completionStatus) {
+            markEnded();
+            forgetIfUntracked();
+        }
+
+        private void forgetIfUntracked() {
+            if (status == null) {
+                forget();
+            }
+        }
+    }
+}

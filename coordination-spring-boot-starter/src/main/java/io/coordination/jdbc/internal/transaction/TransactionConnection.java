@@ -1,0 +1,233 @@
+package io.coordination.jdbc.internal.transaction;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.ResourceHolderSupport;
+import org.springframework.transaction.support.ResourceHolderSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The JDBC connection of a transaction. */
+public final class TransactionConnection {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
+    private final ConnectionHolder holder;
+    private @Nullable RollbackBehavior behavior;
+
+    private TransactionConnection(ConnectionHolder holder) {
+        this.holder = holder;
+    }
+
+    static @Nullable TransactionConnection of(DefaultTransactionStatus status) {
+        return status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc && jdbc.hasConnectionHolder()
+                ? new TransactionConnection(jdbc.getConnectionHolder())
+                : null;
+    }
+
+    /** Finds the connection of a manager without a tracker. Returns null unless exactly one has a transaction. */
+    static @Nullable TransactionConnection find() {
+        TransactionConnection found = null;
+        for (Map.Entry<Object, Object> resource :
+                TransactionSynchronizationManager.getResourceMap().entrySet()) {
+            if (resource.getKey() instanceof DataSource dataSource
+                    && resource.getValue() instanceof ConnectionHolder bound
+                    && hasBegun(dataSource)) {
+                if (found != null) {
+                    return null;
+                }
+                found = new TransactionConnection(bound);
+            }
+        }
+        return found;
+    }
+
+    public Connection get() {
+        return holder.getConnection();
+    }
+
+    /** Returns the connection of the driver, which outlives the handle of a pool. */
+    public Connection physical() {
+        return DriverTransactionStatus.unwrap(get());
+    }
+
+    /** Returns the data source to which Spring has bound the connection, or null while the transaction is suspended. */
+    public @Nullable DataSource dataSource() {
+        for (Map.Entry<Object, Object> resource :
+                TransactionSynchronizationManager.getResourceMap().entrySet()) {
+            if (resource.getValue() == holder && resource.getKey() instanceof DataSource dataSource) {
+                return dataSource;
+            }
+        }
+        return null;
+    }
+
+    boolean isBound() {
+        return TransactionSynchronizationManager.getResourceMap().containsValue(holder);
+    }
+
+    boolean isBoundTo(DataSource dataSource) {
+        return TransactionSynchronizationManager.getResource(dataSource) == holder;
+    }
+
+    /**
+     * Whether the connection is a lazy proxy that has no physical connection yet. Inspecting {@code toString} is the
+     * only way to determine this without borrowing a connection from the pool.
+     */
+    public static boolean isUnusedLazyProxy(Connection connection) {
+        return connection instanceof ConnectionProxy && connection.toString().startsWith("Lazy Connection proxy");
+    }
+
+    // ---- rollbacks by the database
+
+    /** Leaves an unused lazy connection alone, because the application may not have chosen its tenant yet. */
+    private RollbackBehavior behavior() {
+        if (behavior == null) {
+            if (isUnusedLazyProxy(get())) {
+                return RollbackBehavior.UNKNOWN;
+            }
+            try {
+                behavior = RollbackBehavior.of(get());
+            } catch (SQLException closed) {
+                // The transaction's next statement or its commit reports this
+                return RollbackBehavior.UNKNOWN;
+            }
+        }
+        return behavior;
+    }
+
+    boolean needsMarker() {
+        return behavior() != RollbackBehavior.POSTGRESQL;
+    }
+
+    /** Returns null if no marker could be left. */
+    @Nullable
+    Marker leaveMarker() {
+        try {
+            RollbackBehavior.MarkerChecks checks = behavior().leaveMarker(get());
+            if (checks == null) {
+                return null;
+            }
+            ConnectionCallback<Boolean> commit = checks.commitIfPresent();
+            return new Marker(null, () -> ask(checks.isPresent()), commit == null ? null : () -> ask(commit));
+        } catch (SQLException failure) {
+            if (!isConnectionFailure(failure) && HAS_WARNED.compareAndSet(false, true)) {
+                log.warn(
+                        "A savepoint could not be set, so the starter cannot notice if the database rolls back this"
+                                + " transaction after a deadlock that the application catches. Let such errors end the"
+                                + " transaction. This is logged once.",
+                        failure);
+            }
+            return null;
+        }
+    }
+
+    private static boolean isConnectionFailure(SQLException failure) {
+        return String.valueOf(failure.getSQLState()).startsWith("08");
+    }
+
+    boolean isAborted(boolean asksServer) {
+        return ask(connection -> behavior().isAborted(connection, asksServer));
+    }
+
+    private boolean ask(ConnectionCallback<Boolean> question) {
+        try {
+            return Boolean.TRUE.equals(question.doInConnection(get()));
+        } catch (SQLException failure) {
+            String task = "Checking the transaction before its commit";
+            DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, failure);
+            throw translated == null ? new UncategorizedSQLException(task, null, failure) : translated;
+        }
+    }
+
+    /** Asks the driver's own connection, because JPA may return the pool's handle as soon as the commit has failed. */
+    @Nullable
+    BooleanSupplier closedCheck() {
+        if (behavior() == RollbackBehavior.UNKNOWN) {
+            return null;
+        }
+        Connection physical = physical();
+        return () -> {
+            try {
+                return physical.isClosed();
+            } catch (SQLException broken) {
+                return true;
+            }
+        };
+    }
+
+    // ---- transactions without a known connection
+
+    /** Whether statements on the data source take part in the thread's transaction. */
+    static boolean takesPart(DataSource dataSource) {
+        return hasBegun(dataSource) || isEnlisted(dataSource);
+    }
+
+    /**
+     * Whether a transaction manager has begun a transaction on the data source. The JDBC manager marks its connection.
+     * The JPA manager binds a connection that is not synchronized with the transaction, whereas connections that Spring
+     * binds during another manager's transaction are synchronized.
+     */
+    private static boolean hasBegun(DataSource dataSource) {
+        var manager = new DataSourceTransactionManager(dataSource) {
+            private static final long serialVersionUID = 1L;
+
+            boolean hasBegun() {
+                return isExistingTransaction(doGetTransaction());
+            }
+        };
+        return manager.hasBegun()
+                || TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder connection
+                        && !connection.isSynchronizedWithTransaction();
+    }
+
+    /** Whether this is a JTA transaction, in which every connection is enlisted. */
+    private static boolean isEnlisted(DataSource dataSource) {
+        return !isSingleResourceTransaction()
+                && Boolean.FALSE.equals(new JdbcTemplate(dataSource, true).execute((Connection connection) -> {
+                    // Some pools enlist a connection only when its first statement is created
+                    connection.createStatement().close();
+                    return connection.getAutoCommit();
+                }));
+    }
+
+    /**
+     * Whether the thread's transaction covers a single resource. A single-resource transaction manager binds its
+     * resource without a synchronization. JTA binds no resource, and resources that are bound later have a
+     * synchronization.
+     */
+    private static boolean isSingleResourceTransaction() {
+        int synchronizedResources = 0;
+        for (var resource : TransactionSynchronizationManager.getResourceMap().entrySet()) {
+            if (resource.getKey() instanceof DataSource other && hasBegun(other)) {
+                return true;
+            }
+            if (resource.getValue() instanceof ResourceHolderSupport holder
+                    && !(holder instanceof ConnectionHolder)
+                    && holder.isSynchronizedWithTransaction()) {
+                synchronizedResources++;
+            }
+        }
+        return synchronizedResources
+                > TransactionSynchronizationManager.getSynchronizations().stream()
+                        .filter(ResourceHolderSynchronization.class::isInstance)
+                        .count();
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Decides whether code runs inside a transaction, and how that transaction has ended. Start reading at
+ * {@link io.coordination.jdbc.internal.transaction.ThreadTransaction}. Only {@code spring-tx} is required. Not for
+ * applications: any release may change it.
+ */
+@NullMarked
+package io.coordination.jdbc.internal.transaction;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,78 @@
+package io.coordination.spring.internal.fencing;
+
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.spring.internal.transaction.DeclaredTransactions;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.util.ClassUtils;
+
+/** Checks annotated methods against what {@link TransactionFences} can do. */
+public final class JdbcMethodFencing implements MethodFencing {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    private final TransactionFences fences;
+    private final ListableBeanFactory beans;
+    private final DeclaredTransactions transactions;
+
+    public JdbcMethodFencing(TransactionFences fences, ListableBeanFactory beans) {
+        this.fences = fences;
+        this.beans = beans;
+        this.transactions = new DeclaredTransactions(beans);
+    }
+
+    @Override
+    public void validate(FencedMethod method, List<String> problems) {
+        TransactionAttribute attribute = transactions.find(method.method(), method.targetClass());
+        boolean writes = attribute != null && !attribute.isReadOnly();
+        if (!writes && !method.isRequired()) {
+            return;
+        }
+        try {
+            String obstacle = findObstacle(method, attribute != null);
+            if (obstacle != null && method.isRequired()) {
+                problems.add("fenced: " + obstacle + " Check the fencing token yourself, and remove the setting.");
+            } else if (obstacle != null) {
+                log.warn(
+                        "{} is not fenced: {} Check the fencing token yourself, and set fenced = false.",
+                        ClassUtils.getQualifiedMethodName(method.method(), method.targetClass()),
+                        obstacle);
+            }
+        } catch (IllegalStateException missingTable) {
+            problems.add(missingTable.getMessage() + " Or set fenced = false.");
+        }
+    }
+
+    private @Nullable String findObstacle(FencedMethod method, boolean isTransactional) {
+        if (method.isPublisher() || method.isCoroutine() && isTransactional) {
+            return "reactive transactions cannot be fenced.";
+        }
+        if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length == 0) {
+            return "only JDBC and JPA transactions can be fenced, and there is no DataSource.";
+        }
+        if (!fences.isConnected()) {
+            return "only the starter's own DistributedLockManager fences transactions.";
+        }
+        return fences.store().prepare() ? null : "only PostgreSQL, MariaDB, MySQL and H2 are supported.";
+    }
+
+    @Override
+    public @Nullable Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
+        TransactionAttribute attribute = transactions.find(method, targetClass);
+        if (attribute == null || !DeclaredTransactions.suspendsCallers(attribute)) {
+            return null;
+        }
+        return () -> {
+            ThreadTransaction callers = ThreadTransaction.open();
+            return callers == null ? () -> {} : TransactionFence.of(callers).expectSuspension();
+        };
+    }
+}

@@ -1,0 +1,50 @@
+package io.coordination.spring.internal.fresh;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.engine.spi.PersistenceContext;
+import org.hibernate.engine.spi.SessionImplementor;
+
+/** Reads the entities of a Hibernate session again. */
+final class EntityReader {
+
+    private EntityReader() {}
+
+    /** Whether Hibernate is calling an entity listener, and so must not be re-entered. */
+    static boolean isBusy(SessionImplementor session) {
+        PersistenceContext context = session.getPersistenceContextInternal();
+        return context.isFlushing() || context.getCascadeLevel() > 0 || !context.isLoadFinished();
+    }
+
+    /**
+     * Makes the entities current, or records in each why that was not possible. Leaves the caller's transaction intact.
+     */
+    static void reread(SessionImplementor session, List<LoadedEntity> entities) {
+        if (entities.isEmpty()) {
+            return;
+        }
+        Map<?, List<LoadedEntity>> byType = entities.stream()
+                .collect(Collectors.groupingBy(LoadedEntity::persister, LinkedHashMap::new, Collectors.toList()));
+        UnverifiedEntities.of(session)
+                .whileReading(() -> SessionConnections.read(
+                        session,
+                        reader -> {
+                            try (EntityRowComparator comparator =
+                                    new EntityRowComparator(session, reader.connection(), entities.size())) {
+                                for (List<LoadedEntity> sameType : byType.values()) {
+                                    reader.attempt(() -> comparator.compare(sameType), failure -> {
+                                        comparator.reset();
+                                        sameType.forEach(entity -> entity.markNotReadable(failure));
+                                    });
+                                }
+                            }
+                            entities.forEach(entity -> reader.attempt(entity::update, entity::markNotReadable));
+                            // Update collections last, because sets depend on the hash codes of their elements
+                            entities.forEach(
+                                    entity -> reader.attempt(entity::updateCollections, entity::markNotReadable));
+                        },
+                        failure -> entities.forEach(entity -> entity.markNotReadable(failure))));
+    }
+}

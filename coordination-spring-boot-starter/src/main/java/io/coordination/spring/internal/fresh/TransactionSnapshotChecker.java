@@ -1,0 +1,75 @@
+package io.coordination.spring.internal.fresh;
+
+import io.coordination.jdbc.internal.transaction.DriverTransactionStatus;
+import io.coordination.jdbc.internal.transaction.IsolationLevels;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionConnection;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockedWorkListener;
+import io.coordination.spring.internal.fencing.TransactionFence;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.SimpleConnectionHandle;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Warns if the caller's transaction reads from a snapshot that is older than the lock. A fenced lock checks that
+ * instead.
+ */
+public final class TransactionSnapshotChecker implements LockedWorkListener {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    private final StaleReadWarnings warnings;
+
+    public TransactionSnapshotChecker(StaleReadWarnings warnings) {
+        this.warnings = warnings;
+    }
+
+    @Override
+    public void beforeWork(Lease lease) {
+        if (ThreadTransaction.current() == null) {
+            return;
+        }
+        TransactionSynchronizationManager.getResourceMap().forEach((source, resource) -> {
+            // Other handles belong to JPA and may borrow a connection from the pool when accessed
+            if (resource instanceof ConnectionHolder holder
+                    && holder.getConnectionHandle() instanceof SimpleConnectionHandle handle) {
+                check(source, handle.getConnection(), lease);
+            }
+        });
+    }
+
+    /**
+     * Returns whether the snapshot may be older than the lease. Must be called before any statement runs under the
+     * lease.
+     */
+    boolean check(Object source, Connection connection, Lease lease) {
+        try {
+            if (TransactionConnection.isUnusedLazyProxy(connection)
+                    || connection.getAutoCommit()
+                    || !DriverTransactionStatus.mayHaveRunStatements(connection)
+                    || TransactionFence.hasCurrentSnapshot(lease)) {
+                return false;
+            }
+            int isolation = IsolationLevels.of(source, connection);
+            if (isolation < Connection.TRANSACTION_REPEATABLE_READ) {
+                return false;
+            }
+            warnings.report(
+                    StaleRead.SNAPSHOT,
+                    lease,
+                    isolation == Connection.TRANSACTION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE READ");
+        } catch (SQLException failure) {
+            // The caller's next statement reports a broken connection or transaction
+            log.debug(
+                    "Cannot determine the isolation level of the transaction around the lock {}",
+                    lease.resource(),
+                    failure);
+        }
+        return true;
+    }
+}

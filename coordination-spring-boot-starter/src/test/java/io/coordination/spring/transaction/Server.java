@@ -1,0 +1,59 @@
+package io.coordination.spring.transaction;
+
+import io.coordination.jdbc.MariaDb;
+import io.coordination.jdbc.MySql;
+import io.coordination.jdbc.Postgres;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** The database servers, with the statements in which they differ. */
+enum Server {
+    POSTGRESQL,
+    MARIADB,
+    MYSQL;
+
+    private static final AtomicInteger DATABASES = new AtomicInteger();
+
+    /** Returns a new database with the tables of {@link Entities} and a table of orders. */
+    DataSource createDatabase() {
+        DataSource database = switch (this) {
+            case POSTGRESQL -> Postgres.start();
+            case MARIADB -> MariaDb.start();
+            case MYSQL -> new DriverManagerDataSource(MySql.url("transactions" + DATABASES.incrementAndGet()));
+        };
+        new JdbcTemplate(database)
+                .batchUpdate(
+                        "create table account (id bigint primary key, balance int default 0 check (balance >= 0), visits int default 0)",
+                        "create table card (id bigint primary key, balance int default 0, visits int default 0, version int default 0)",
+                        "create table tag (account bigint, name int, primary key (account, name))",
+                        "create table coupon (id int primary key, code int unique"
+                                + (this == POSTGRESQL ? " deferrable initially deferred)" : ")"));
+        return database;
+    }
+
+    /** Whether another connection waits for a lock. On MariaDB and MySQL, it may only be about to. */
+    boolean hasWaitingStatement(JdbcTemplate jdbc) {
+        String query = this == POSTGRESQL
+                ? "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'"
+                : "select id from information_schema.processlist where db = database() and id <> connection_id()"
+                        + " and info regexp 'coordination_fence|get_lock|for update'";
+        return !jdbc.queryForList(query).isEmpty();
+    }
+
+    /** Ends the connection that {@code victim} uses, and returns when it is gone. */
+    void kill(JdbcTemplate victim, JdbcTemplate killer) {
+        if (this == POSTGRESQL) {
+            Integer id = victim.queryForObject("select pg_backend_pid()", Integer.class);
+            killer.execute("select pg_terminate_backend(" + id + ")");
+            Shop.await(() -> killer.queryForList("select 1 from pg_stat_activity where pid = " + id)
+                    .isEmpty());
+        } else {
+            Long id = victim.queryForObject("select connection_id()", Long.class);
+            killer.execute("kill " + id);
+            Shop.await(() -> killer.queryForList("select 1 from information_schema.processlist where id = " + id)
+                    .isEmpty());
+        }
+    }
+}
