@@ -5,7 +5,10 @@ import java.util.Objects;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A bean that runs the same transaction with and without a lock. Spring proxies it, so it must not be final. */
+/**
+ * A bean that runs the same transaction without a lock, with a lock and with a fenced lock. Spring proxies it, so it
+ * must not be final.
+ */
 class Accounts {
 
     private final JdbcTemplate jdbc;
@@ -16,7 +19,8 @@ class Accounts {
 
     @Transactional
     public void create(int count) {
-        jdbc.execute("create table account (id int primary key, balance bigint not null)");
+        jdbc.execute("create table if not exists account (id int primary key, balance bigint not null)");
+        jdbc.update("delete from account");
         for (int id = 0; id < count; id++) {
             jdbc.update("insert into account values (?, 0)", id);
         }
@@ -30,6 +34,12 @@ class Accounts {
     @Transactional
     @WithLock(name = "account", key = "#id")
     public void depositWithLock(int id) {
+        readAndUpdate(id);
+    }
+
+    @Transactional
+    @WithLock(name = "account", key = "#id", fenced = true)
+    public void depositWithFencedLock(int id) {
         readAndUpdate(id);
     }
 

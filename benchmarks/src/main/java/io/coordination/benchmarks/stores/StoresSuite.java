@@ -46,6 +46,7 @@ public final class StoresSuite {
             case THROUGHPUT -> new Throughput(servers, selection.stores(), schedule);
             case GROWTH -> new ThreadScalingMeasurement(servers, selection.stores(), schedule);
             case TRANSACTIONS -> new TransactionMeasurement(servers, schedule);
+            case FENCING -> new FencingMeasurement(servers, selection.stores(), schedule);
             case HANDOVER -> new HandOverCost(servers, schedule);
             case LEASES -> new HeldLeasesMeasurement(servers, selection.stores(), schedule.iteration());
         };
