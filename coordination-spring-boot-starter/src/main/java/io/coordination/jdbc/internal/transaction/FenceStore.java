@@ -11,7 +11,7 @@ import java.util.List;
  */
 public interface FenceStore extends AutoCloseable {
 
-    /** What {@link #lock} has achieved. */
+    /** The protection that {@link #lock} gives a transaction. */
     enum Protection {
         /** The transaction is fenced, and sees everything that earlier holders have committed. */
         CURRENT,
