@@ -9,7 +9,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.PriorityOrdered;
@@ -64,9 +63,9 @@ final class AdvisoryLocks implements TransactionSynchronization, PriorityOrdered
         return true;
     }
 
-    static void warnIfRoutedLazily(DataSource dataSource, TransactionConnection connection) {
-        if (KnownDataSources.isRouted(dataSource)
-                && TransactionConnection.isUnusedLazyProxy(connection.get())
+    static void warnIfRoutedLazily(TransactionConnection connection) {
+        if (TransactionConnection.isUnusedLazyProxy(connection.get())
+                && KnownDataSources.isRouted(connection.dataSource())
                 && HAS_WARNED.compareAndSet(false, true)) {
             log.warn(
                     "A fenced lock makes a lazy, routed DataSource choose its database as soon as the transaction and the"

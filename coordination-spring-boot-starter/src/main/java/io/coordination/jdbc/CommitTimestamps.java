@@ -40,7 +40,7 @@ final class CommitTimestamps implements TransactionSynchronization {
         unstampedKeys.add(key);
         callbacksByTopic.put(topic, onCommit);
         // The update shows whether the rows are still there, so the check usually needs no statement of its own
-        transaction.watch(key, () -> stamp() || isStored(key));
+        transaction.watch(() -> stamp() || isStored(key));
         if (unstampedKeys.size() == 1) {
             transaction.beforeCommit(this::stamp);
         }

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -269,6 +270,24 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
     /** Returns the name of a table together with the schema in which the connection finds it. */
     default String qualify(JdbcOperations jdbc, String table) {
         return table;
+    }
+
+    /**
+     * Whether the connection reaches a table that another connection has found. Leaves its transaction intact.
+     *
+     * @param table a {@linkplain #qualify qualified} name
+     * @param catalog the catalog of the other connection
+     */
+    default boolean reachesTable(JdbcOperations jdbc, String table, String catalog) {
+        try {
+            jdbc.execute("select 1 from " + table + " where 1 = 0");
+            return true;
+        } catch (DataAccessException failure) {
+            if (!SqlErrors.isTableUnusable(failure)) {
+                throw failure;
+            }
+            return false;
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.lock.Lease;
 import io.coordination.lock.StaleTokenException;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -21,10 +22,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * row can be deleted. That value comes from the instance's clock, on which no safety depends.
  *
  * @param table qualified with its schema, so that it is found if a tenant changes the connection's schema
- * @param url identifies the database
+ * @param url the URL of a connection to its database, which may have other URLs too
+ * @param catalog the catalog of that connection
  * @param hasUsedAt false if the table has not been updated since release 0.3
  */
-record FenceRows(String table, String url, TableFormat format, boolean hasUsedAt) {
+record FenceRows(String table, String url, String catalog, TableFormat format, boolean hasUsedAt) {
 
     private static final Duration RETENTION = Duration.ofDays(1);
     private static final int SWEEP_BATCH_SIZE = 1_000;
@@ -36,7 +38,12 @@ record FenceRows(String table, String url, TableFormat format, boolean hasUsedAt
         TableFormat format = TableFormat.of(jdbc, table.name(), table.application());
         String qualified =
                 table.name().contains(".") ? table.name() : format.dialect().qualify(jdbc, table.name());
-        return new FenceRows(qualified, String.valueOf(jdbc.execute(DedicatedConnections::urlOf)), format, hasUsedAt);
+        return new FenceRows(
+                qualified,
+                String.valueOf(jdbc.execute(DedicatedConnections::urlOf)),
+                String.valueOf(jdbc.execute(Connection::getCatalog)),
+                format,
+                hasUsedAt);
     }
 
     String id(Lease lease) {

@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
@@ -75,10 +76,18 @@ record HighWaterMarkUpdate(String table, List<String> columns, List<Object> valu
                 id());
     }
 
-    /**
-     * Whether the number is still stored. The database may have rolled it back after an error that the caller caught.
-     */
+    /** Whether exactly this number is stored. Locks the row. */
     boolean isStored(JdbcOperations jdbc) {
         return readStoredNumber(jdbc, " for update").contains(number());
+    }
+
+    /** Makes the caller's commit fail if its transaction has lost the lock of the row, and a larger number is stored. */
+    void watchRowLock(CallersTransaction statements, Supplier<RuntimeException> failure) {
+        statements.require().watchRowLock(id(), () -> {
+            List<Long> stored = statements.runInside(jdbc -> readStoredNumber(jdbc, " for update"));
+            if (!stored.isEmpty() && stored.get(0) > (Long) number()) {
+                throw failure.get();
+            }
+        });
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -105,16 +106,25 @@ final class HighWaterMarks {
             throw new IllegalStateException(errorPrefix + ": " + reason + ". " + layout.advice());
         }
         try {
-            HighWaterMarkUpdate update = run(jdbc ->
-                    format(jdbc).toUpdate(table(), layout.keys(), key, layout.number(), number, layout.comparison()));
+            HighWaterMarkUpdate update = toUpdate(key, number);
             boolean isRaised = run(jdbc -> format(jdbc).dialect().raiseHighWaterMark(jdbc, update));
             if (isRaised) {
-                open.watch(update.id(), () -> run(update::isStored));
+                open.watch();
             }
             return isRaised;
         } catch (DataAccessException e) {
             throw layout.table().translateFailure(e, errorPrefix + ": ");
         }
+    }
+
+    private HighWaterMarkUpdate toUpdate(List<String> key, long number) {
+        return run(jdbc ->
+                format(jdbc).toUpdate(table(), layout.keys(), key, layout.number(), number, layout.comparison()));
+    }
+
+    /** See {@link HighWaterMarkUpdate#watchRowLock}. */
+    void watchRowLock(List<String> key, long number, Supplier<RuntimeException> failure) {
+        toUpdate(key, number).watchRowLock(transaction, failure);
     }
 
     /**

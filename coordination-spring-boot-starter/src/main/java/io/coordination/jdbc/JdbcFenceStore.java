@@ -1,6 +1,5 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.transaction.DriverTransactionStatus;
 import io.coordination.jdbc.internal.transaction.FenceStore;
 import io.coordination.jdbc.internal.transaction.IsolationLevels;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
@@ -10,9 +9,12 @@ import io.coordination.lock.StaleTokenException;
 import io.coordination.runtime.Workers;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -25,8 +27,9 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Fences transactions in the application's database with {@link FenceRows}. Any other database, such as that of a
- * tenant, has no such table, so there it uses {@link AdvisoryLocks}.
+ * Fences transactions in the application's database with {@link FenceRows}. A transaction that may run in another
+ * database, such as that of a tenant, takes {@link AdvisoryLocks}. If it reaches the table, it also locks the rows,
+ * because other instances may know the same database by another URL, or use it without a router.
  *
  * <p>Locking a row costs the transaction a round trip. On PostgreSQL under {@code READ COMMITTED}, the tokens are
  * instead stored in a batch before the transaction begins, and confirmed in the round trip of its commit.
@@ -40,11 +43,15 @@ final class JdbcFenceStore implements FenceStore {
     /** With more, the one statement that confirms them would be slower than locking each. */
     private static final int MAX_RAISED_LEASES = 100;
 
-    /** @param rows null if the database is not supported */
+    /** @param rows null if the database is not supported, or is the default of a router and has no table */
     private record Database(@Nullable FenceRows rows, boolean raisesAhead) {}
 
-    /** The connections to the application's database, unless it has several. */
-    private record Home(DedicatedConnections connections, AutoCommitRunner runner, CallersTransaction statements) {}
+    /** The connections to the application's database, or to the default database of its router. */
+    private record Home(
+            DedicatedConnections connections,
+            AutoCommitRunner runner,
+            CallersTransaction statements,
+            boolean isRouted) {}
 
     private final FenceTable table;
     private final FeatureTables tables;
@@ -57,18 +64,23 @@ final class JdbcFenceStore implements FenceStore {
 
     private volatile @Nullable Database database;
 
+    /** By physical connection, because tenants may share a URL but not their privileges. */
+    private final Map<Connection, Boolean> reachesTable = Collections.synchronizedMap(new WeakHashMap<>());
+
     JdbcFenceStore(@Nullable DataSource dataSource, FenceTable table) {
         this.table = table;
         this.tables = new FeatureTables(table.name(), FenceTable.DEFAULT_NAME);
 
-        if (dataSource == null || KnownDataSources.isRouted(dataSource)) {
+        DataSource target = KnownDataSources.defaultTarget(dataSource);
+        if (dataSource == null || target == null) {
             home = null;
         } else {
-            DedicatedConnections connections = DedicatedConnections.forFences(dataSource, table);
+            DedicatedConnections connections = DedicatedConnections.forFences(target, table);
             home = new Home(
                     connections,
                     new AutoCommitRunner(connections, TIMEOUT, tables),
-                    new CallersTransaction(dataSource, tables));
+                    new CallersTransaction(dataSource, tables),
+                    KnownDataSources.isRouted(dataSource));
         }
         Executor workers = Workers.onDemand("coordination-fences");
         raises = new RequestBatcher<>(workers, BATCH_SIZE, this::raiseAll);
@@ -83,6 +95,11 @@ final class JdbcFenceStore implements FenceStore {
         try {
             return found == null ? databaseReads.send(known) : found;
         } catch (DataAccessException failure) {
+            if (known.isRouted() && SqlErrors.isTableUnusable(failure)) {
+                Database withoutTable = new Database(null, false);
+                database = withoutTable;
+                return withoutTable;
+            }
             throw tables.translateFailure(failure, "A fenced lock needs the table of the fencing guard, but ");
         }
     }
@@ -106,7 +123,8 @@ final class JdbcFenceStore implements FenceStore {
             // Callers may hold all connections of the pool while they wait, so a batch needs connections of its own
             return new Database(
                     rows,
-                    rows.format().dialect().canPipeline(jdbc)
+                    !known.isRouted()
+                            && rows.format().dialect().canPipeline(jdbc)
                             && Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
                                     known.connections().isUsable())));
         });
@@ -117,7 +135,7 @@ final class JdbcFenceStore implements FenceStore {
     @Override
     public boolean prepare() {
         try {
-            return home == null || database(home).rows() != null;
+            return home == null || database(home).rows() != null || home.isRouted();
         } catch (DataAccessException unavailable) {
             log.debug("The database of fenced locks does not respond yet", unavailable);
             return true;
@@ -155,13 +173,15 @@ final class JdbcFenceStore implements FenceStore {
 
     @Override
     public boolean checkAtCommit(ThreadTransaction transaction, List<Lease> raised) {
-        FenceRows rows = home == null || transaction.connection() == null ? null : findRows(home, transaction);
-        if (home == null || rows == null) {
+        FenceRows rows = transaction.connection() == null ? null : findRows(transaction);
+        if (home == null || rows == null || !isKnownDatabase(home, rows)) {
             return false;
         }
         CallersTransaction statements = home.statements();
         // With a snapshot, the confirmation would conflict with that of an inner transaction
-        if (Snapshot.of(statements).level() >= Connection.TRANSACTION_REPEATABLE_READ) {
+        int isolation = statements.runInside(jdbc ->
+                jdbc.execute((Connection connection) -> IsolationLevels.of(statements.dataSource(), connection)));
+        if (isolation >= Connection.TRANSACTION_REPEATABLE_READ) {
             return false;
         }
         transaction.watch();
@@ -178,9 +198,10 @@ final class JdbcFenceStore implements FenceStore {
         return true;
     }
 
-    /** Returns the table if the transaction runs in its database, and otherwise null. */
-    private @Nullable FenceRows findRows(Home known, ThreadTransaction transaction) {
-        if (known.statements().find() != transaction) {
+    /** Returns the table if the transaction uses the application's data source, and otherwise null. */
+    private @Nullable FenceRows findRows(ThreadTransaction transaction) {
+        Home known = home;
+        if (known == null || known.statements().find() != transaction) {
             return null;
         }
         if (database == null) {
@@ -191,22 +212,24 @@ final class JdbcFenceStore implements FenceStore {
                         return borrowed;
                     }));
         }
-        FenceRows rows = database(known).rows();
-        return rows != null
-                        && rows.url()
-                                .equals(known.statements().runInside(jdbc -> jdbc.execute(DedicatedConnections::urlOf)))
-                ? rows
-                : null;
+        return database(known).rows();
+    }
+
+    private static boolean isKnownDatabase(Home known, FenceRows rows) {
+        return !known.isRouted()
+                && rows.url().equals(known.statements().runInside(jdbc -> jdbc.execute(DedicatedConnections::urlOf)));
     }
 
     @Override
     public Protection lock(ThreadTransaction transaction, List<Lease> leases) {
-        FenceRows rows = home == null ? null : findRows(home, transaction);
-        if (home != null && rows != null) {
-            lockRows(transaction, home.statements(), rows, leases);
-            return Protection.CURRENT;
-        }
         TransactionConnection connection = transaction.connection();
+        if (connection != null) {
+            AdvisoryLocks.warnIfRoutedLazily(connection);
+        }
+        FenceRows rows = findRows(transaction);
+        if (home != null && rows != null && isKnownDatabase(home, rows)) {
+            return lockRows(home.statements(), rows, leases, mayHaveSnapshot(home.statements()));
+        }
         DataSource dataSource = connection == null ? null : connection.dataSource();
         if (connection == null || dataSource == null) {
             boolean writesToDatabase = transaction.flushesInCommit()
@@ -214,44 +237,52 @@ final class JdbcFenceStore implements FenceStore {
             return writesToDatabase ? Protection.UNSUPPORTED : Protection.NO_DATABASE;
         }
         CallersTransaction statements = new CallersTransaction(dataSource, tables);
-        AdvisoryLocks.warnIfRoutedLazily(dataSource, connection);
-        boolean isSnapshotTaken = Snapshot.of(statements).isTaken();
-        if (!AdvisoryLocks.lock(transaction, connection, statements, table.application(), leases)) {
+        boolean mayHaveSnapshot = mayHaveSnapshot(statements);
+        boolean isLocked = AdvisoryLocks.lock(transaction, connection, statements, table.application(), leases);
+        if (rows != null && reachesTable(connection.physical(), statements, rows)) {
+            return lockRows(statements, rows, leases, mayHaveSnapshot);
+        }
+        if (!isLocked) {
             return Protection.UNSUPPORTED;
         }
-        return isSnapshotTaken ? Protection.SNAPSHOT_UNKNOWN : Protection.CURRENT;
+        return mayHaveSnapshot ? Protection.SNAPSHOT_UNKNOWN : Protection.CURRENT;
     }
 
-    private static void lockRows(
-            ThreadTransaction transaction, CallersTransaction statements, FenceRows rows, List<Lease> leases) {
-        Snapshot snapshot = Snapshot.of(statements);
-        // Under SERIALIZABLE, MariaDB and MySQL have no snapshot, and the others report the conflict
-        boolean comparesVersions = snapshot.isTaken() && snapshot.level() == Connection.TRANSACTION_REPEATABLE_READ;
+    private boolean reachesTable(Connection physical, CallersTransaction statements, FenceRows rows) {
+        Boolean reaches = reachesTable.get(physical);
+        if (reaches == null) {
+            reaches = statements.runInside(jdbc -> {
+                Dialect dialect = Dialect.of(jdbc);
+                return dialect.equals(rows.format().dialect())
+                        && dialect.reachesTable(jdbc, rows.table(), rows.catalog());
+            });
+            reachesTable.put(physical, reaches);
+        }
+        return reaches;
+    }
+
+    private static Protection lockRows(
+            CallersTransaction statements, FenceRows rows, List<Lease> leases, boolean mayHaveSnapshot) {
         for (Lease lease : leases) {
             HighWaterMarkUpdate update = rows.toUpdate(lease);
-
             statements.runInside(jdbc -> {
-                if (comparesVersions) {
+                if (mayHaveSnapshot) {
                     rows.lockIfUnchanged(jdbc, lease, update);
                 } else {
                     rows.lock(jdbc, lease, update);
                 }
                 return update;
             });
-            transaction.watch(update.id(), () -> statements.runInside(update::isStored));
+            update.watchRowLock(statements, () -> new StaleTokenException(lease.resource(), lease.token()));
         }
+        return Protection.CURRENT;
     }
 
-    /** @param isTaken whether the transaction has a snapshot for all its statements, and may have taken it already */
-    private record Snapshot(int level, boolean isTaken) {
-
-        static Snapshot of(CallersTransaction statements) {
-            return statements.runInside(jdbc -> jdbc.execute((Connection connection) -> {
-                boolean mayHaveRead = DriverTransactionStatus.mayHaveRunStatements(connection);
-                int level = IsolationLevels.of(statements.dataSource(), connection);
-                return new Snapshot(level, mayHaveRead && level >= Connection.TRANSACTION_REPEATABLE_READ);
-            }));
-        }
+    /** Under {@code SERIALIZABLE}, MariaDB and MySQL have no snapshot, and the others report a conflict themselves. */
+    private static boolean mayHaveSnapshot(CallersTransaction statements) {
+        return statements.runInside(jdbc -> jdbc.execute(
+                (Connection connection) -> IsolationLevels.ofExistingSnapshot(statements.dataSource(), connection)
+                        == Connection.TRANSACTION_REPEATABLE_READ));
     }
 
     @Override

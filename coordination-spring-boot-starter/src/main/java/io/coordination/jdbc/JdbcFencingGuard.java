@@ -91,10 +91,12 @@ public final class JdbcFencingGuard implements Fence {
      *     missing
      */
     public void check(Resource resource, FencingToken token) {
-        if (!HighWaterMarks.forCurrentTransaction(tokenTables)
-                .raise(FenceTable.key(resource), token.value(), errorPrefix(resource))) {
+        HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(tokenTables);
+        List<String> key = FenceTable.key(resource);
+        if (!marks.raise(key, token.value(), errorPrefix(resource))) {
             throw new StaleTokenException(resource, token);
         }
+        marks.watchRowLock(key, token.value(), () -> new StaleTokenException(resource, token));
     }
 
     /**

@@ -52,6 +52,16 @@ final class KnownDataSources {
                 || dataSource instanceof DelegatingDataSource proxy && isRouted(proxy.getTargetDataSource());
     }
 
+    /** Returns the data source itself unless it is routed. Returns null if its router has no default target. */
+    static @Nullable DataSource defaultTarget(@Nullable DataSource dataSource) {
+        if (dataSource instanceof AbstractRoutingDataSource router) {
+            return defaultTarget(router.getResolvedDefaultDataSource());
+        }
+        return dataSource instanceof DelegatingDataSource proxy && isRouted(proxy)
+                ? defaultTarget(proxy.getTargetDataSource())
+                : dataSource;
+    }
+
     /** Returns null if the data source is of an unknown type or does not expose its settings. */
     static @Nullable ConnectionSettings readSettings(DataSource outermost) throws Exception {
         DataSource layer = outermost;

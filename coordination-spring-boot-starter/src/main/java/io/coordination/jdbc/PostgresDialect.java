@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -345,6 +346,15 @@ record PostgresDialect() implements Dialect {
                 + "." + table;
     }
 
+    @Override
+    public boolean reachesTable(JdbcOperations jdbc, String table, String catalog) {
+        return !jdbc.queryForList(
+                        "select 1 from information_schema.tables where table_catalog = ? and lower(quote_ident(table_schema) || '.' || table_name) = lower(?)",
+                        catalog,
+                        table)
+                .isEmpty();
+    }
+
     /**
      * Commits without a flush: if a crash loses a token, its commit is refused. Only a row that an open transaction has
      * inserted cannot be skipped, so the wait for it is short.
@@ -369,9 +379,16 @@ record PostgresDialect() implements Dialect {
         }));
     }
 
+    /** Above {@code READ COMMITTED} it does not wait, because the statement takes the snapshot before the wait. */
     @Override
     public boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
-        jdbc.query("select pg_advisory_xact_lock(?)", row -> {}, HexFormat.fromHexDigitsToLong(digest, 0, 16));
+        long key = HexFormat.fromHexDigitsToLong(digest, 0, 16);
+        String lock = "select case when current_setting('transaction_isolation') like 'read%'"
+                + " then cast(pg_advisory_xact_lock(?) as text) = '' else pg_try_advisory_xact_lock(?) end";
+        if (!Boolean.TRUE.equals(jdbc.queryForObject(lock, Boolean.class, key, key))) {
+            throw new CannotAcquireLockException(
+                    "The transaction of an earlier holder of a fenced lock has not ended. Repeat this transaction.");
+        }
         return true;
     }
 }

@@ -197,12 +197,9 @@ class FuzzTests {
                 }
                 Supplier<List<Connection>> retained =
                         () -> ReachableObjects.from(hub).ofType(Connection.class);
-                Awaitility.await()
+                Awaitility.await("no connection is retained in round " + round + " of seed " + SEED)
                         .pollInterval(Duration.ofMillis(1))
-                        .until(() -> callOnLoop(loop, retained).stream().allMatch(Connection::isClosed));
-                assertThat(callOnLoop(loop, retained))
-                        .as("round %d of seed %d", round, SEED)
-                        .isEmpty();
+                        .until(() -> callOnLoop(loop, retained).isEmpty());
             }
             hub.close();
         }

@@ -1,6 +1,7 @@
 package io.coordination.spring.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -26,9 +27,11 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Two instances hold one lock, as after a pause of the old holder. The store forgets the first lease, and that lease is
@@ -89,6 +92,7 @@ class FencedLockTests {
     @ParameterizedTest
     @StoreSource(
             value = {
+                "H2, JDBC, jdbc",
                 "POSTGRESQL, JDBC, jdbc",
                 "POSTGRESQL, JPA, redis",
                 "POSTGRESQL, JDBC, local",
@@ -114,23 +118,72 @@ class FencedLockTests {
     void noUpdateIsLostInTheDatabaseOfATenant(Server server, Access access) {
         DataSource database = server.createDatabase();
         try (HikariDataSource pool = Shop.pool(database);
-                Shop old = start(route(pool), database, access, "local", "coordination.jdbc.initialize-schema=never");
-                Shop next =
-                        start(route(pool), database, access, "local", "coordination.jdbc.initialize-schema=never")) {
+                Shop old = start(
+                        Shop.route(pool, null),
+                        database,
+                        access,
+                        "local",
+                        "coordination.jdbc.initialize-schema=never");
+                Shop next = start(
+                        Shop.route(pool, null),
+                        database,
+                        access,
+                        "local",
+                        "coordination.jdbc.initialize-schema=never")) {
             verify(new Race(server, "local", old, next));
         }
     }
 
-    private static DataSource route(DataSource tenant) {
-        AbstractRoutingDataSource routed = new AbstractRoutingDataSource() {
-            @Override
-            protected Object determineCurrentLookupKey() {
-                return "tenant";
+    @ParameterizedTest
+    @StoreSource(
+            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+            embeddedOnly = "POSTGRESQL")
+    void oldSnapshotIsRefusedInTheDatabaseOfATenant(Server server) {
+        DataSource database = server.createDatabase();
+        DataSource router = Shop.route(database, server.createDatabase());
+        try (Shop shop = start(router, database, Access.JDBC, "local", "coordination.jdbc.initialize-schema=never")) {
+            TransactionTemplate snapshot = shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+            long id = shop.createAccount();
+            Runnable deposit = () -> shop.bean(Accounts.class).fenced(id, () -> shop.deposit(id, () -> {}));
+
+            snapshot.executeWithoutResult(status -> {
+                shop.jdbc.queryForList("select * from account");
+                for (int attempt = 0; attempt < 2; attempt++) {
+                    assertThatIllegalStateException()
+                            .isThrownBy(deposit::run)
+                            .withMessageContaining("use READ_COMMITTED");
+                }
+            });
+            snapshot.executeWithoutResult(status -> deposit.run());
+
+            assertThat(shop.committedBalance(id)).isOne();
+        }
+    }
+
+    /** One instance reaches the database as it did at startup. The other uses a router, or has followed a failover. */
+    @ParameterizedTest
+    @StoreSource(
+            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+            embeddedOnly = "POSTGRESQL")
+    void instancesThatReachTheDatabaseDifferentlyFenceEachOther(Server server) {
+        DataSource database = server.createDatabase();
+        DelegatingDataSource moving = new DelegatingDataSource(database);
+        try (Shop direct = start(Shop.pool(database), database, Access.JDBC, "local");
+                Shop routed = start(Shop.route(database, database), database, Access.JDBC, "local");
+                Shop moved = start(moving, database, Access.JDBC, "local")) {
+            moving.setTargetDataSource(server.withOtherUrl(database));
+
+            for (Shop other : List.of(routed, moved)) {
+                for (Race race :
+                        List.of(new Race(server, "local", direct, other), new Race(server, "local", other, direct))) {
+                    assertThat(race.countLostUpdates(
+                                    Resumption.AFTER_NEW_COMMIT,
+                                    (shop, id, work) ->
+                                            shop.bean(Accounts.class).fenced(id, work)))
+                            .isZero();
+                }
             }
-        };
-        routed.setTargetDataSources(Map.of("tenant", tenant));
-        routed.afterPropertiesSet();
-        return routed;
+        }
     }
 
     @TestConfiguration(proxyBeanMethods = false)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.SchedulerLock;
@@ -12,9 +13,11 @@ import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
+import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
+import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.internal.fencing.FenceSweeper;
 import io.coordination.spring.transaction.Shop.Access;
 import java.time.Duration;
@@ -23,27 +26,32 @@ import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 
 /** Tests which transactions are fenced, and what fencing does to their snapshots and to its table. */
 @ParameterizedClass
-@StoreSource(
-        value = {"POSTGRESQL", "MARIADB", "MYSQL"},
-        embeddedOnly = "POSTGRESQL")
+@StoreSource(embeddedOnly = "POSTGRESQL")
 class FencingRulesTests {
 
     private static final String V2 = "coordination.defaults=v2";
 
+    private final Server server;
     private final DataSource database;
 
     FencingRulesTests(Server server) {
+        this.server = server;
         database = server.createDatabase();
     }
 
@@ -51,6 +59,12 @@ class FencingRulesTests {
         @WithLock(name = "account", key = "#p0")
         @Transactional
         public void run(long id, Runnable work) {
+            work.run();
+        }
+
+        @WithLock(name = "account", key = "#p0")
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void runInNewTransaction(long id, Runnable work) {
             work.run();
         }
 
@@ -127,9 +141,12 @@ class FencingRulesTests {
         }
     }
 
-    @Test
-    void oldSnapshotFailsOnlyIfAnotherHolderHasCommitted() {
-        try (Shop shop = start(V2)) {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oldSnapshotFailsOnlyIfAnotherHolderHasCommitted(boolean isRouted) {
+        try (HikariDataSource pool = Shop.pool(database);
+                Shop shop = new Shop(
+                        isRouted ? Shop.route(pool, pool) : pool, database, Access.JDBC, List.of(Accounts.class), V2)) {
             TransactionTemplate snapshot = shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
             long id = shop.createAccount();
             long otherId = shop.createAccount();
@@ -141,7 +158,8 @@ class FencingRulesTests {
                             CompletableFuture.runAsync(() -> deposit(shop, id)).join();
                             deposit(shop, id);
                         }))
-                        .withMessageContaining("Repeat the transaction");
+                        // H2 has a snapshot for each table, so there the update fails
+                        .withMessageContaining(server == Server.H2 ? "update account" : "Repeat the transaction");
 
                 snapshot.executeWithoutResult(status -> {
                     shop.jdbc.queryForList("select * from account");
@@ -151,6 +169,67 @@ class FencingRulesTests {
                 });
                 assertThat(shop.committedBalance(id)).isEqualTo(3 * round);
             }
+        }
+    }
+
+    @Test
+    void transactionOfAnOldHolderDoesNotBegin() {
+        try (Shop shop = start(V2)) {
+            long id = shop.createAccount();
+            deposit(shop, id);
+            shop.outside.update("update coordination_fence set token = ?", Long.MAX_VALUE);
+            Accounts accounts = shop.bean(Accounts.class);
+            Runnable forbidden = () -> fail("The method must not run");
+
+            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> accounts.run(id, forbidden));
+            shop.inTransaction(() -> {
+                assertThatExceptionOfType(StaleTokenException.class)
+                        .isThrownBy(() -> accounts.runInNewTransaction(id, forbidden));
+                shop.deposit(id, () -> {});
+            });
+
+            assertThat(shop.committedBalance(id)).isEqualTo(2);
+            assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+            assertThat(shop.bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
+                    .isZero();
+        }
+    }
+
+    /** On MariaDB, MySQL and H2, such a statement commits the transaction, and so lets the next holder in. */
+    @Test
+    void holderIsStillFencedAfterItHasTruncatedATable() {
+        try (Shop shop = start(V2)) {
+            long id = shop.createAccount();
+
+            assertThatExceptionOfType(StaleTokenException.class)
+                    .isThrownBy(() -> shop.bean(Accounts.class).run(id, () -> {
+                        shop.jdbc.execute("truncate table coupon");
+                        shop.deposit(id, () -> shop.outside.update("update coordination_fence set token = token + 1"));
+                    }));
+
+            assertThat(shop.committedBalance(id)).isZero();
+        }
+    }
+
+    @Test
+    void forcedReleaseStopsTheTransactionsOfTheHolder() throws InterruptedException {
+        try (Shop shop = start(V2)) {
+            DistributedLockManager locks = shop.bean(DistributedLockManager.class);
+            LockReleaseEndpoint endpoint =
+                    new LockReleaseEndpoint(locks, List.of(shop.bean(JdbcFencingGuard.class)), event -> {});
+            long id = shop.createAccount();
+
+            try (Lease lease = locks.acquire(Resource.named("stuck"))) {
+                shop.inTransaction(() -> shop.deposit(id, () -> {}));
+                CompletableFuture.runAsync(
+                                () -> endpoint.release(lease.resource().name(), null, SecurityContext.NONE))
+                        .join();
+
+                assertThatExceptionOfType(StaleTokenException.class)
+                        .isThrownBy(() -> shop.inTransaction(() -> shop.deposit(id, () -> {})));
+            }
+
+            assertThat(shop.committedBalance(id)).isOne();
         }
     }
 

@@ -5,11 +5,14 @@ import io.coordination.jdbc.MySql;
 import io.coordination.jdbc.Postgres;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.mariadb.jdbc.MariaDbDataSource;
+import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The database servers, with the statements in which they differ. */
 enum Server {
+    H2,
     POSTGRESQL,
     MARIADB,
     MYSQL;
@@ -19,6 +22,9 @@ enum Server {
     /** Returns a new database with the tables of {@link Entities} and a table of orders. */
     DataSource createDatabase() {
         DataSource database = switch (this) {
+            case H2 ->
+                new DriverManagerDataSource("jdbc:h2:mem:transactions" + DATABASES.incrementAndGet()
+                        + ";DB_CLOSE_DELAY=-1;DEFAULT_LOCK_TIMEOUT=60000");
             case POSTGRESQL -> Postgres.start();
             case MARIADB -> MariaDb.start();
             case MYSQL -> new DriverManagerDataSource(MySql.url("transactions" + DATABASES.incrementAndGet()));
@@ -33,12 +39,34 @@ enum Server {
         return database;
     }
 
-    /** Whether another connection waits for a lock. On MariaDB and MySQL, it may only be about to. */
+    /** Returns a data source that reaches the same database by another name of its host. */
+    DataSource withOtherUrl(DataSource database) {
+        return switch (this) {
+            case POSTGRESQL ->
+                new DriverManagerDataSource(
+                        ((PGSimpleDataSource) database).getUrl().replace("localhost", "127.0.0.1"), "postgres", "");
+            case MARIADB ->
+                new DriverManagerDataSource(
+                        ((MariaDbDataSource) database).getUrl().replace("localhost", "127.0.0.1"));
+            case MYSQL ->
+                new DriverManagerDataSource(String.valueOf(((DriverManagerDataSource) database).getUrl())
+                        .replace("127.0.0.1", "localhost"));
+            case H2 -> throw new IllegalArgumentException("H2 has no host.");
+        };
+    }
+
+    /** Whether another connection waits for a lock. Except on PostgreSQL, it may only be about to. */
     boolean hasWaitingStatement(JdbcTemplate jdbc) {
-        String query = this == POSTGRESQL
-                ? "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'"
-                : "select id from information_schema.processlist where db = database() and id <> connection_id()"
+        String query = switch (this) {
+            case H2 ->
+                "select session_id from information_schema.sessions where session_id <> session_id()"
+                        + " and executing_statement like '%coordination_fence%'";
+            case POSTGRESQL ->
+                "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
+            case MARIADB, MYSQL ->
+                "select id from information_schema.processlist where db = database() and id <> connection_id()"
                         + " and info regexp 'coordination_fence|get_lock|for update'";
+        };
         return !jdbc.queryForList(query).isEmpty();
     }
 

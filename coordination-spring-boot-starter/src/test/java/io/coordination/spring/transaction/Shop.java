@@ -7,6 +7,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +20,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -104,6 +106,22 @@ final class Shop implements AutoCloseable {
         pool.setDataSource(database);
         pool.setMinimumIdle(0);
         return pool;
+    }
+
+    /** Returns a router that always chooses the tenant. */
+    static DataSource route(DataSource tenant, @Nullable DataSource defaultTarget) {
+        AbstractRoutingDataSource routed = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return "tenant";
+            }
+        };
+        routed.setTargetDataSources(Map.of("tenant", tenant));
+        if (defaultTarget != null) {
+            routed.setDefaultTargetDataSource(defaultTarget);
+        }
+        routed.afterPropertiesSet();
+        return routed;
     }
 
     private static EntityManagerFactory createFactory(DataSource dataSource) {

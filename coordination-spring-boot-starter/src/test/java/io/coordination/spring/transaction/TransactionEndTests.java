@@ -42,7 +42,9 @@ class TransactionEndTests {
         DURABLE_MESSAGE_FROM_FLUSH,
         STATE,
         FENCING_GUARD,
+        FENCING_GUARD_WITH_STORED_TOKEN,
         FENCED_LOCK,
+        SECOND_TRANSACTION_OF_FENCED_LOCK,
         EXACTLY_ONCE_LISTENER,
         ONCE_PER_APPLICATION_LISTENER
     }
@@ -75,6 +77,11 @@ class TransactionEndTests {
         @WithLock(name = "order", key = "#p0", fenced = true)
         @Transactional
         public void runFenced(long id, Runnable work) {
+            work.run();
+        }
+
+        @WithLock(name = "order", key = "#p0", fenced = true)
+        public void hold(long id, Runnable work) {
             work.run();
         }
 
@@ -188,6 +195,15 @@ class TransactionEndTests {
             Runnable body = () -> end.runAfter(() -> use(feature, id), server, shop);
             switch (feature) {
                 case FENCED_LOCK -> services.runFenced(id, body);
+                case SECOND_TRANSACTION_OF_FENCED_LOCK ->
+                    services.hold(id, () -> {
+                        services.run(() -> {});
+                        services.run(body);
+                    });
+                case FENCING_GUARD_WITH_STORED_TOKEN -> {
+                    services.run(() -> checkToken(id));
+                    services.run(body);
+                }
                 case EXACTLY_ONCE_LISTENER -> deliver("imports", end, id);
                 case ONCE_PER_APPLICATION_LISTENER -> deliver("bookings", end, id);
                 default -> services.run(body);
@@ -208,11 +224,17 @@ class TransactionEndTests {
                 case MESSAGE -> publish("mails", id);
                 case DURABLE_MESSAGE -> publish("sales", id);
                 case STATE -> pay(id);
-                case FENCING_GUARD ->
-                    shop.bean(JdbcFencingGuard.class)
-                            .check(Resource.of("guarded", Long.toString(id)), new FencingToken(7));
+                case FENCING_GUARD -> checkToken(id);
+                case FENCING_GUARD_WITH_STORED_TOKEN -> {
+                    checkToken(id);
+                    publish("mails", id);
+                }
                 default -> {}
             }
+        }
+
+        private void checkToken(long id) {
+            shop.bean(JdbcFencingGuard.class).check(Resource.of("guarded", Long.toString(id)), new FencingToken(7));
         }
 
         private void publish(String topic, long id) {
@@ -286,7 +308,8 @@ class TransactionEndTests {
                             stateOf(run.id()).state().equals("paid"));
                 case FENCING_GUARD ->
                     List.of(shop.hasRow("coordination_fence where lock_key = ?", Long.toString(run.id())));
-                case FENCED_LOCK -> List.of(shop.hasRow("account where id = ?", run.id()));
+                case FENCED_LOCK, SECOND_TRANSACTION_OF_FENCED_LOCK ->
+                    List.of(shop.hasRow("account where id = ?", run.id()));
                 default -> List.of(hasEffect);
             };
         }

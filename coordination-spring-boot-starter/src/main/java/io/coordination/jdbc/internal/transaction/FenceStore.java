@@ -15,7 +15,7 @@ public interface FenceStore extends AutoCloseable {
     enum Protection {
         /** The transaction is fenced, and sees everything that earlier holders have committed. */
         CURRENT,
-        /** The transaction is fenced, but it may read from an older snapshot. */
+        /** The transaction is fenced, but may have a snapshot, and nothing tells whether that is too old. */
         SNAPSHOT_UNKNOWN,
         /** The transaction writes to a database that cannot be fenced. */
         UNSUPPORTED,

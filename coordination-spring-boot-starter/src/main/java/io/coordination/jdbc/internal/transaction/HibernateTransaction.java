@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The Hibernate session that commits a transaction. Its commit flushes first, and so runs application code. */
-final class HibernateTransaction implements TransactionObserver {
+public final class HibernateTransaction implements TransactionObserver {
 
     private final SessionImplementor session;
     private @Nullable Runnable afterFlush;
@@ -55,11 +55,13 @@ final class HibernateTransaction implements TransactionObserver {
 
     /** Returns false if the application flushes by hand, or if an entity listener is running. */
     boolean mayFlush() {
+        return session.getHibernateFlushMode() != FlushMode.MANUAL && !isBusy(session);
+    }
+
+    /** Whether Hibernate is calling an entity listener, and so must not be re-entered. */
+    public static boolean isBusy(SessionImplementor session) {
         PersistenceContext context = session.getPersistenceContextInternal();
-        return session.getHibernateFlushMode() != FlushMode.MANUAL
-                && !context.isFlushing()
-                && context.getCascadeLevel() == 0
-                && context.isLoadFinished();
+        return context.isFlushing() || context.getCascadeLevel() > 0 || !context.isLoadFinished();
     }
 
     /** Runs the action after everything that Hibernate does before it sends the commit. */

@@ -27,4 +27,15 @@ public final class IsolationLevels {
         }
         return level;
     }
+
+    /**
+     * Returns the isolation level if the transaction has one snapshot for all its statements, and may have taken it
+     * already. Otherwise, returns {@link Connection#TRANSACTION_NONE}.
+     */
+    public static int ofExistingSnapshot(Object source, Connection connection) throws SQLException {
+        int level = DriverTransactionStatus.mayHaveRunStatements(connection)
+                ? of(source, connection)
+                : Connection.TRANSACTION_NONE;
+        return level >= Connection.TRANSACTION_REPEATABLE_READ ? level : Connection.TRANSACTION_NONE;
+    }
 }

@@ -1,15 +1,24 @@
 package io.coordination.jdbc.internal.transaction;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something in a transaction that a rollback removes.
+ * Something in a transaction that a rollback removes, and that no other transaction can put back.
  *
- * @param row identifies the row that serves as the marker, or null if it is not a row of the starter's tables
- * @param commitIfPresent checks and commits in one round trip, or null if that is not possible
+ * @param isRow whether it is a row of the starter's tables, which the release of an earlier savepoint keeps
+ * @param commitIfIntact checks and commits in one round trip, or null if that is not possible
  */
 record Marker(
-        @Nullable Object row,
-        BooleanSupplier isPresent,
-        @Nullable BooleanSupplier commitIfPresent) {}
+        boolean isRow,
+        Supplier<TransactionState> check,
+        @Nullable Supplier<TransactionState> commitIfIntact) {
+
+    static Marker ofRow(BooleanSupplier isStored) {
+        return new Marker(
+                true,
+                () -> isStored.getAsBoolean() ? TransactionState.MAY_HAVE_COMMITTED : TransactionState.ROLLED_BACK,
+                null);
+    }
+}

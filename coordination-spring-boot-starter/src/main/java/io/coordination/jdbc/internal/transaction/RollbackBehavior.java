@@ -5,6 +5,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.ConnectionCallback;
 
@@ -57,14 +58,17 @@ enum RollbackBehavior {
         MarkerChecks leaveMarker(Connection connection) throws SQLException {
             execute(
                     connection,
-                    "create local temporary table if not exists coordination_marker (id int) transactional");
-            execute(connection, "insert into coordination_marker values (1)");
-            ConnectionCallback<Boolean> isPresent = sameConnection -> {
+                    "create local temporary table if not exists coordination_marker (id uuid) transactional");
+            UUID id = UUID.randomUUID();
+            execute(connection, "insert into coordination_marker values ('" + id + "')");
+            ConnectionCallback<TransactionState> check = sameConnection -> {
                 try (Statement statement = sameConnection.createStatement()) {
-                    return statement.executeUpdate("delete from coordination_marker") > 0;
+                    return statement.executeUpdate("delete from coordination_marker where id = '" + id + "'") > 0
+                            ? TransactionState.MAY_HAVE_COMMITTED
+                            : TransactionState.ROLLED_BACK;
                 }
             };
-            return new MarkerChecks(isPresent, null);
+            return new MarkerChecks(check, null);
         }
     },
 
@@ -76,9 +80,10 @@ enum RollbackBehavior {
     private static final String RELEASE_SAVEPOINT = "release " + SET_SAVEPOINT;
     private static final String COUNT_ROLLBACKS = "show session status like 'Handler_rollback'";
 
-    /** @param commitIfPresent checks and commits in one round trip, or null if the database cannot do that */
+    /** @param commitIfIntact checks and commits in one round trip, or null if the database cannot do that */
     record MarkerChecks(
-            ConnectionCallback<Boolean> isPresent, @Nullable ConnectionCallback<Boolean> commitIfPresent) {}
+            ConnectionCallback<TransactionState> check,
+            @Nullable ConnectionCallback<TransactionState> commitIfIntact) {}
 
     static RollbackBehavior of(Connection connection) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
@@ -109,16 +114,18 @@ enum RollbackBehavior {
      * A statement such as {@code truncate} commits the transaction, which also removes the savepoint. So a missing
      * savepoint counts only if the session has rolled something back since.
      */
-    private static ConnectionCallback<Boolean> savepointCheck(String release, String rollbacksBefore) {
+    private static ConnectionCallback<TransactionState> savepointCheck(String release, String rollbacksBefore) {
         return connection -> {
             try {
                 execute(connection, release);
-                return true;
+                return TransactionState.INTACT;
             } catch (SQLException failure) {
                 if (failure.getErrorCode() != NO_SUCH_SAVEPOINT) {
                     throw failure;
                 }
-                return countRollbacks(connection, COUNT_ROLLBACKS).equals(rollbacksBefore);
+                return countRollbacks(connection, COUNT_ROLLBACKS).equals(rollbacksBefore)
+                        ? TransactionState.MAY_HAVE_COMMITTED
+                        : TransactionState.ROLLED_BACK;
             }
         };
     }

@@ -3,6 +3,7 @@ package io.coordination.jdbc.internal.transaction;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 
@@ -24,6 +25,7 @@ final class RollbackWatch {
     private boolean isWatching;
     private boolean requiresLiveConnection;
     private boolean hasLostSavepoint;
+    private boolean hasReplacedMarker;
     private int openSavepoints;
     private @Nullable Marker marker;
 
@@ -46,10 +48,10 @@ final class RollbackWatch {
         }
     }
 
-    void start(Object row, BooleanSupplier isStillStored) {
+    void start(BooleanSupplier isRowStored) {
         isWatching = true;
-        if (connection != null && (marker == null || row.equals(marker.row())) && connection.needsMarker()) {
-            marker = new Marker(row, isStillStored, null);
+        if (connection != null && marker == null && connection.needsMarker()) {
+            marker = Marker.ofRow(isRowStored);
             savepointsAfterMarker.clear();
         }
     }
@@ -64,18 +66,23 @@ final class RollbackWatch {
 
     void onSavepoint(Object savepoint) {
         openSavepoints++;
-        if (marker != null && (seesAllSavepoints || marker.row() != null)) {
+        if (marker != null && (seesAllSavepoints || marker.isRow())) {
             savepointsAfterMarker.add(savepoint);
         } else {
             // The marker may have been left within an earlier savepoint that has been released since
-            marker = null;
+            dropMarker();
         }
     }
 
     void onRollbackTo(Object savepoint) {
         if (!savepointsAfterMarker.contains(savepoint)) {
-            marker = null;
+            dropMarker();
         }
+    }
+
+    private void dropMarker() {
+        hasReplacedMarker |= marker != null;
+        marker = null;
     }
 
     /** @param hasFailed whether the savepoint could not be released or restored */
@@ -87,23 +94,32 @@ final class RollbackWatch {
         }
     }
 
-    boolean hasRolledBack() {
+    TransactionState check() {
         if (!isWatching || connection == null) {
-            return false;
+            return TransactionState.INTACT;
         }
-        return hasLostSavepoint
-                || (marker == null
-                        ? connection.isAborted(requiresLiveConnection)
-                        : !marker.isPresent().getAsBoolean());
+        if (hasLostSavepoint) {
+            return TransactionState.ROLLED_BACK;
+        }
+        if (marker != null) {
+            TransactionState state = marker.check().get();
+            return state == TransactionState.INTACT && hasReplacedMarker ? TransactionState.MAY_HAVE_COMMITTED : state;
+        }
+        if (connection.isAborted(requiresLiveConnection)) {
+            return TransactionState.ROLLED_BACK;
+        }
+        return connection.needsMarker() ? TransactionState.MAY_HAVE_COMMITTED : TransactionState.INTACT;
     }
 
     /** Returns a check that also commits if the transaction is intact, or null if the check must come first. */
     @Nullable
-    BooleanSupplier checkWithCommit() {
-        return marker == null || hasLostSavepoint || requiresLiveConnection ? null : marker.commitIfPresent();
+    Supplier<TransactionState> checkWithCommit() {
+        return marker == null || hasLostSavepoint || hasReplacedMarker || requiresLiveConnection
+                ? null
+                : marker.commitIfIntact();
     }
 
-    /** Whether {@link #hasRolledBack} would have noticed a rollback. */
+    /** Whether {@link #check} would have noticed a rollback. */
     boolean isReliable() {
         return isWatching && (connection == null || marker != null || !connection.needsMarker());
     }

@@ -3,11 +3,13 @@ package io.coordination.jdbc.internal.transaction;
 import io.coordination.TransactionAbortedException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
@@ -69,6 +71,7 @@ public final class ThreadTransaction {
 
     private final Map<Object, Object> attributes = new HashMap<>(0);
     private final List<Runnable> commitActions = new ArrayList<>(0);
+    private final Map<Object, Runnable> rowLockChecks = new LinkedHashMap<>(0);
 
     /** Registered when the transaction resumes, because Spring accepts them only for the innermost transaction. */
     private final List<TransactionSynchronization> pendingSynchronizations = new ArrayList<>(0);
@@ -251,12 +254,21 @@ public final class ThreadTransaction {
     }
 
     /**
-     * Like {@link #watch()}, for a caller that has just written a row, which saves a round trip.
-     *
-     * @param row identifies the row; a later check of the same row replaces this one
+     * Like {@link #watch()}, for a caller that has just inserted a row, which saves a round trip. No other transaction
+     * may be able to store the same row.
      */
-    public void watch(Object row, BooleanSupplier isStillStored) {
-        rollbackWatch.start(row, isStillStored);
+    public void watch(BooleanSupplier isRowStored) {
+        rollbackWatch.start(isRowStored);
+    }
+
+    /**
+     * {@linkplain #watch() Watches} a transaction that relies on the lock of a row. On MariaDB, MySQL and H2, a
+     * statement such as {@code truncate} commits and so releases that lock. If that may have happened, the check runs
+     * before the commit. It replaces an earlier check of the same row.
+     */
+    public void watchRowLock(Object row, Runnable check) {
+        watch();
+        rowLockChecks.put(row, check);
     }
 
     /**
@@ -299,13 +311,6 @@ public final class ThreadTransaction {
         return isPossible;
     }
 
-    /** Prevents the commit. The caller of the transaction receives the exception when the transaction ends. */
-    public void fail(RuntimeException reason) {
-        if (failure == null) {
-            failure = reason;
-        }
-    }
-
     /**
      * Returns the exception to throw from within a flush. The flush of a commit would wrap the given one beyond
      * recognition, so the tracker throws that one again after the rollback.
@@ -314,7 +319,9 @@ public final class ThreadTransaction {
         if (hibernate == null || phase == Phase.RUNNING) {
             return reason;
         }
-        fail(reason);
+        if (failure == null) {
+            failure = reason;
+        }
         return HibernateTransaction.toRollbackCause(reason);
     }
 
@@ -346,16 +353,17 @@ public final class ThreadTransaction {
     }
 
     private void verifyAndSend() {
-        BooleanSupplier commitIfIntact = rollbackWatch.checkWithCommit();
+        Supplier<TransactionState> commitIfIntact = rollbackWatch.checkWithCommit();
         boolean checksWithCommit = commitIfIntact != null
                 && commitWith(() -> {
-                    if (!commitIfIntact.getAsBoolean()) {
-                        isCommitSent = false;
-                        throw new TransactionAbortedException(name);
-                    }
+                    TransactionState state = commitIfIntact.get();
+                    // In any other state, the manager's own commit follows
+                    isCommitSent = state == TransactionState.INTACT;
+                    requireCommittable(state);
+                    isCommitSent = true;
                 });
-        if (!checksWithCommit && rollbackWatch.hasRolledBack()) {
-            throw new TransactionAbortedException(name);
+        if (!checksWithCommit) {
+            requireCommittable(rollbackWatch.check());
         }
         // An action may add further actions
         for (int i = 0; i < commitActions.size(); i++) {
@@ -366,6 +374,15 @@ public final class ThreadTransaction {
         isCommitSent = true;
         if (pipelinedCommit != null) {
             pipelinedCommit.run();
+        }
+    }
+
+    private void requireCommittable(TransactionState state) {
+        if (state == TransactionState.ROLLED_BACK) {
+            throw new TransactionAbortedException(name);
+        }
+        if (state == TransactionState.MAY_HAVE_COMMITTED) {
+            rowLockChecks.values().forEach(Runnable::run);
         }
     }
 

@@ -3,6 +3,7 @@ package io.coordination.jdbc.internal.transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
@@ -125,8 +126,8 @@ public final class TransactionConnection {
             if (checks == null) {
                 return null;
             }
-            ConnectionCallback<Boolean> commit = checks.commitIfPresent();
-            return new Marker(null, () -> ask(checks.isPresent()), commit == null ? null : () -> ask(commit));
+            ConnectionCallback<TransactionState> commit = checks.commitIfIntact();
+            return new Marker(false, () -> ask(checks.check()), commit == null ? null : () -> ask(commit));
         } catch (SQLException failure) {
             if (!isConnectionFailure(failure) && HAS_WARNED.compareAndSet(false, true)) {
                 log.warn(
@@ -147,9 +148,9 @@ public final class TransactionConnection {
         return ask(connection -> behavior().isAborted(connection, asksServer));
     }
 
-    private boolean ask(ConnectionCallback<Boolean> question) {
+    private <T> T ask(ConnectionCallback<T> question) {
         try {
-            return Boolean.TRUE.equals(question.doInConnection(get()));
+            return Objects.requireNonNull(question.doInConnection(get()));
         } catch (SQLException failure) {
             String task = "Checking the transaction before its commit";
             DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, failure);

@@ -2,10 +2,12 @@ package io.coordination.jdbc.internal.transaction;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.DefaultTransactionStatus;
@@ -28,7 +30,7 @@ public final class TransactionTracker implements TransactionExecutionListener, T
         /** Called before the transaction has a connection. An exception reaches the caller. */
         void beforeBegin(DefaultTransactionStatus status);
 
-        /** An exception prevents the commit, because Spring would not clean up after it here. */
+        /** An exception rolls the transaction back, and reaches the caller. */
         void afterBegin(ThreadTransaction transaction);
     }
 
@@ -107,11 +109,33 @@ public final class TransactionTracker implements TransactionExecutionListener, T
         transaction.tracker = this;
         try {
             beginListeners.forEach(listener -> listener.afterBegin(transaction));
-            if (WATCHES_ALL.get()) {
-                transaction.watch();
-            }
         } catch (RuntimeException reason) {
-            transaction.fail(reason);
+            abandon(status, reason);
+            transaction.forget();
+            throw reason;
+        }
+        if (WATCHES_ALL.get()) {
+            transaction.watch();
+        }
+    }
+
+    /** After an exception of a listener, Spring resumes the outer transaction, but leaves the new one open. */
+    private void abandon(DefaultTransactionStatus status, RuntimeException reason) {
+        DefaultTransactionStatus withoutOuter = status.getSuspendedResources() == null
+                ? status
+                : new DefaultTransactionStatus(
+                        status.getTransactionName(),
+                        status.getTransaction(),
+                        true,
+                        true,
+                        false,
+                        status.isReadOnly(),
+                        status.isDebug(),
+                        null);
+        try {
+            ((PlatformTransactionManager) Objects.requireNonNull(manager)).rollback(withoutOuter);
+        } catch (RuntimeException failure) {
+            reason.addSuppressed(failure);
         }
     }
 

@@ -76,7 +76,9 @@ public final class TransactionFence {
 
     boolean covers(Lease lease) {
         Entry entry = find(lease.resource());
-        return entry != null && entry.token().equals(lease.token());
+        return entry != null
+                && entry.token().equals(lease.token())
+                && entry.protection() != Protection.SNAPSHOT_UNKNOWN;
     }
 
     void addChecked(List<Lease> raised) {

@@ -80,19 +80,27 @@ public final class TransactionFences implements FencingListener, LockedWorkListe
         }
         TransactionFence fence = TransactionFence.of(transaction);
         if (!fence.tryLeaveToInnerTransaction(leases) && !transaction.isReadOnly()) {
-            lock(
-                    transaction,
-                    leases.stream()
-                            .filter(lease ->
-                                    !fence.covers(lease) && !TransactionFence.isHandledBy(transaction.outer(), lease))
-                            .toList());
+            List<Lease> added = leases.stream()
+                    .filter(lease -> !fence.covers(lease) && !TransactionFence.isHandledBy(transaction.outer(), lease))
+                    .toList();
+            if (!added.isEmpty()) {
+                Protection protection = lock(transaction, added);
+                fence.addLocked(added, protection);
+                if (protection == Protection.SNAPSHOT_UNKNOWN) {
+                    throw unknownSnapshot(added.get(0));
+                }
+            }
         }
     }
 
-    private void lock(ThreadTransaction transaction, List<Lease> leases) {
-        if (leases.isEmpty()) {
-            return;
-        }
+    private static IllegalStateException unknownSnapshot(Lease lease) {
+        return new IllegalStateException("The lock " + lease.resource().name() + " must be acquired before this"
+                + " REPEATABLE READ transaction reads. Its database has no fence table that would show whether another"
+                + " holder has committed since, so an update could be lost. Acquire the lock before the transaction"
+                + " begins, or use READ_COMMITTED.");
+    }
+
+    private Protection lock(ThreadTransaction transaction, List<Lease> leases) {
         Protection protection;
         try {
             protection = store.get().lock(transaction, leases);
@@ -104,7 +112,7 @@ public final class TransactionFences implements FencingListener, LockedWorkListe
         if (protection == Protection.UNSUPPORTED) {
             reportUnsupported(leases.get(0));
         }
-        TransactionFence.of(transaction).addLocked(leases, protection);
+        return protection;
     }
 
     private void reportUnsupported(Lease lease) {
@@ -165,7 +173,12 @@ public final class TransactionFences implements FencingListener, LockedWorkListe
             TransactionFence.of(transaction).addChecked(checked);
             remaining.removeAll(checked);
         }
-        lock(transaction, remaining);
+        if (!remaining.isEmpty()) {
+            Protection protection = lock(transaction, remaining);
+            // Not every driver can tell that the transaction has not read yet
+            TransactionFence.of(transaction)
+                    .addLocked(remaining, protection == Protection.SNAPSHOT_UNKNOWN ? Protection.CURRENT : protection);
+        }
         LoadedEntities loaded = entities.get().orElse(null);
         if (loaded != null && (ahead == null || !ahead.hasCurrentEntities() || !remaining.isEmpty())) {
             loaded.reread(leases.get(leases.size() - 1));

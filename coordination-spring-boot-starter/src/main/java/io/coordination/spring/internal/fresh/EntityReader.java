@@ -4,19 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 
 /** Reads the entities of a Hibernate session again. */
 final class EntityReader {
 
     private EntityReader() {}
-
-    /** Whether Hibernate is calling an entity listener, and so must not be re-entered. */
-    static boolean isBusy(SessionImplementor session) {
-        PersistenceContext context = session.getPersistenceContextInternal();
-        return context.isFlushing() || context.getCascadeLevel() > 0 || !context.isLoadFinished();
-    }
 
     /**
      * Makes the entities current, or records in each why that was not possible. Leaves the caller's transaction intact.

@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.fresh;
 
+import io.coordination.jdbc.internal.transaction.HibernateTransaction;
 import io.coordination.lock.Lease;
 import java.sql.Connection;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class HibernateSessionRefresher {
         }
         Map.Entry<Object, EntityEntry>[] entries =
                 session.getPersistenceContextInternal().reentrantSafeEntityEntries();
-        if (EntityReader.isBusy(session)) {
+        if (HibernateTransaction.isBusy(session)) {
             unverified.markAll(entries, lease, Staleness.LOCKED_BY_LISTENER);
             return;
         }
@@ -79,7 +80,7 @@ final class HibernateSessionRefresher {
     /** Returns whether the session's transaction may read from a snapshot that is older than the lock. */
     private boolean checkSnapshot(SessionImplementor session, Lease lease) {
         if (!session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected()
-                || EntityReader.isBusy(session)) {
+                || HibernateTransaction.isBusy(session)) {
             return false;
         }
         if (!session.isTransactionInProgress()) {

@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.fresh;
 
+import io.coordination.jdbc.internal.transaction.HibernateTransaction;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.spring.internal.fresh.UnverifiedEntities.Mark;
 import java.util.Collections;
@@ -82,7 +83,7 @@ final class StaleWriteGuard
     @Override
     public void onLoad(LoadEvent event, LoadType type) {
         SessionImplementor session = type == GET ? affectedSession(event) : null;
-        if (session != null && event.getEntityClassName() != null && !EntityReader.isBusy(session)) {
+        if (session != null && event.getEntityClassName() != null && !HibernateTransaction.isBusy(session)) {
             readAgain(
                     session,
                     session.getFactory().getMappingMetamodel().findEntityDescriptor(event.getEntityClassName()),

@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.fresh;
 
-import io.coordination.jdbc.internal.transaction.DriverTransactionStatus;
 import io.coordination.jdbc.internal.transaction.IsolationLevels;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
@@ -51,12 +50,11 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
         try {
             if (TransactionConnection.isUnusedLazyProxy(connection)
                     || connection.getAutoCommit()
-                    || !DriverTransactionStatus.mayHaveRunStatements(connection)
                     || TransactionFence.hasCurrentSnapshot(lease)) {
                 return false;
             }
-            int isolation = IsolationLevels.of(source, connection);
-            if (isolation < Connection.TRANSACTION_REPEATABLE_READ) {
+            int isolation = IsolationLevels.ofExistingSnapshot(source, connection);
+            if (isolation == Connection.TRANSACTION_NONE) {
                 return false;
             }
             warnings.report(
