@@ -1,5 +1,6 @@
 package io.coordination.spring.transaction;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -179,16 +180,17 @@ class FencingRulesTests {
             deposit(shop, id);
             shop.outside.update("update coordination_fence set token = ?", Long.MAX_VALUE);
             Accounts accounts = shop.bean(Accounts.class);
-            Runnable forbidden = () -> fail("The method must not run");
+            AtomicInteger calls = new AtomicInteger();
 
-            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> accounts.run(id, forbidden));
+            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> accounts.run(id, calls::incrementAndGet));
             shop.inTransaction(() -> {
                 assertThatExceptionOfType(StaleTokenException.class)
-                        .isThrownBy(() -> accounts.runInNewTransaction(id, forbidden));
+                        .isThrownBy(() -> accounts.runInNewTransaction(id, calls::incrementAndGet));
                 shop.deposit(id, () -> {});
             });
 
-            assertThat(shop.committedBalance(id)).isEqualTo(2);
+            assertThat(calls).hasValue(0);
+assertThat(shop.committedBalance(id)).isEqualTo(2);
             assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
             assertThat(shop.bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
                     .isZero();
