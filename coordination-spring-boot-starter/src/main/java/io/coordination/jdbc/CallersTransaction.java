@@ -88,6 +88,15 @@ final class CallersTransaction {
         return find() != null;
     }
 
+    /** Makes the commit fail if the transaction has lost the lock of the row, and a larger number is stored there. */
+    void watchRowLock(HighWaterMarkUpdate update, Supplier<RuntimeException> failure) {
+        require().watchRowLock(update.id(), () -> {
+            if (runInside(update::isSuperseded)) {
+                throw failure.get();
+            }
+        });
+    }
+
     /**
      * Notifies the callback, after this transaction has completed, of whether it was committed. Without a transaction,
      * the callback runs immediately.

@@ -2,7 +2,6 @@ package io.coordination.jdbc;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
@@ -81,13 +80,8 @@ record HighWaterMarkUpdate(String table, List<String> columns, List<Object> valu
         return readStoredNumber(jdbc, " for update").contains(number());
     }
 
-    /** Makes the caller's commit fail if its transaction has lost the lock of the row, and a larger number is stored. */
-    void watchRowLock(CallersTransaction statements, Supplier<RuntimeException> failure) {
-        statements.require().watchRowLock(id(), () -> {
-            List<Long> stored = statements.runInside(jdbc -> readStoredNumber(jdbc, " for update"));
-            if (!stored.isEmpty() && stored.get(0) > (Long) number()) {
-                throw failure.get();
-            }
-        });
+    /** Whether a larger number is stored. Locks the row. */
+    boolean isSuperseded(JdbcOperations jdbc) {
+        return readStoredNumber(jdbc, " for update").stream().anyMatch(stored -> stored > (Long) number());
     }
 }

@@ -122,9 +122,9 @@ final class HighWaterMarks {
                 format(jdbc).toUpdate(table(), layout.keys(), key, layout.number(), number, layout.comparison()));
     }
 
-    /** See {@link HighWaterMarkUpdate#watchRowLock}. */
+    /** See {@link CallersTransaction#watchRowLock}. */
     void watchRowLock(List<String> key, long number, Supplier<RuntimeException> failure) {
-        toUpdate(key, number).watchRowLock(transaction, failure);
+        transaction.watchRowLock(toUpdate(key, number), failure);
     }
 
     /**

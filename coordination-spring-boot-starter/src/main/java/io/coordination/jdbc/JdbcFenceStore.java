@@ -273,7 +273,7 @@ final class JdbcFenceStore implements FenceStore {
                 }
                 return update;
             });
-            update.watchRowLock(statements, () -> new StaleTokenException(lease.resource(), lease.token()));
+            statements.watchRowLock(update, () -> new StaleTokenException(lease.resource(), lease.token()));
         }
         return Protection.CURRENT;
     }

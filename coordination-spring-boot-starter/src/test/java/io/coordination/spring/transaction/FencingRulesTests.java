@@ -1,11 +1,9 @@
 package io.coordination.spring.transaction;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.assertj.core.api.Assertions.fail;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.SchedulerLock;
@@ -24,6 +22,7 @@ import io.coordination.spring.transaction.Shop.Access;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -182,7 +181,8 @@ class FencingRulesTests {
             Accounts accounts = shop.bean(Accounts.class);
             AtomicInteger calls = new AtomicInteger();
 
-            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> accounts.run(id, calls::incrementAndGet));
+            assertThatExceptionOfType(StaleTokenException.class)
+                    .isThrownBy(() -> accounts.run(id, calls::incrementAndGet));
             shop.inTransaction(() -> {
                 assertThatExceptionOfType(StaleTokenException.class)
                         .isThrownBy(() -> accounts.runInNewTransaction(id, calls::incrementAndGet));
@@ -190,7 +190,7 @@ class FencingRulesTests {
             });
 
             assertThat(calls).hasValue(0);
-assertThat(shop.committedBalance(id)).isEqualTo(2);
+            assertThat(shop.committedBalance(id)).isEqualTo(2);
             assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
             assertThat(shop.bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
                     .isZero();
