@@ -41,7 +41,7 @@
              Huge pages, which only Linux has, and unverified bytecode together save a tenth of the time.
              A large symbol table shortens the lookups of class loading and reflection. -->
         <test.bytecode>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.bytecode>
-        <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms768m -Xmn256m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 ${test.bytecode} -Dspring.backgroundpreinitializer.ignore=true</argLine>
+        <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1g -Xmn512m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 ${test.bytecode} -Dspring.backgroundpreinitializer.ignore=true</argLine>
 
         <maven.compiler.release>17</maven.compiler.release>
         <!-- Public in 0.1 by oversight, and not promised. No other type is ever added here. -->

@@ -18,7 +18,6 @@
     <modules>
         <module>simulations</module>
         <module>compatibility</module>
-        <module>kotlin</module>
     </modules>
 
     <properties>
@@ -42,14 +41,15 @@
         <profile>
             <id>system</id>
             <modules>
+                <!-- The longest first. The sample and the checks of the stacks start last, as they need further modules. -->
+                <module>system/processes</module>
+                <module>system/stacks</module>
+                <module>system/tutorial</module>
+                <module>system/migrations</module>
+                <module>system/kotlin</module>
+                <module>system/r2dbc</module>
                 <module>system/neighbours</module>
                 <module>system/linkage</module>
-                <module>system/migrations</module>
-                <module>system/stacks</module>
-                <module>system/r2dbc</module>
-                <module>system/tutorial</module>
-                <!-- These two wait most, so they run beside each other at the end -->
-                <module>system/processes</module>
                 <module>system/sample</module>
             </modules>
         </profile>

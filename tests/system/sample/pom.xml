@@ -17,6 +17,8 @@
 
     <properties>
         <skipTests>false</skipTests>
+        <!-- The build ends with these tests, and they wait much -->
+        <test.processes>2</test.processes>
     </properties>
 
     <dependencies>

@@ -1,19 +1,15 @@
 package io.coordination.spring.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
-import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
@@ -24,35 +20,47 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.dao.ConcurrencyFailureException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.scheduling.annotation.EnableScheduling;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
-import reactor.core.publisher.Mono;
 
 /** Tests which transactions are fenced, and what fencing does to their snapshots and to its table. */
 @ParameterizedClass
 @StoreSource(embeddedOnly = "POSTGRESQL")
 class FencingRulesTests {
 
-    private static final String V2 = "coordination.defaults=v2";
+    static final String V2 = "coordination.defaults=v2";
 
-    private final Server server;
-    private final DataSource database;
+    private static DataSource database;
+    private static Shop shop;
 
-    FencingRulesTests(Server server) {
-        this.server = server;
+    @Parameter
+    Server server;
+
+    @BeforeParameterizedClassInvocation
+    static void start(Server server) {
         database = server.createDatabase();
+        shop = Shop.start(database, Access.JDBC, List.of(Accounts.class), V2);
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        shop.close();
+    }
+
+    @BeforeEach
+    void deleteFences() {
+        shop.outside.update("delete from coordination_fence");
     }
 
     static class Accounts {
@@ -81,223 +89,146 @@ class FencingRulesTests {
         }
     }
 
-    @EnableScheduling
-    static class Job {
-        @Scheduled(fixedDelay = 50)
-        @SchedulerLock(name = "invoices", fenced = true)
-        @Transactional
-        public void sendInvoices() {}
-    }
-
-    static class ReactiveMethod {
-        @WithLock(name = "account", fenced = true)
-        public Mono<Void> deposit() {
-            return Mono.empty();
-        }
-    }
-
-    private Shop start(String... properties) {
-        return Shop.start(database, Access.JDBC, List.of(Accounts.class), properties);
-    }
-
-    private static void deposit(Shop shop, long id) {
+    static void deposit(Shop shop, long id) {
         shop.bean(Accounts.class).run(id, () -> shop.deposit(id, () -> {}));
     }
 
-    private static List<String> fencedNames(Shop shop) {
+    static List<String> fencedNames(Shop shop) {
         return shop.outside.queryForList("select lock_name from coordination_fence", String.class);
     }
 
     @Test
-    void defaultsV1FenceOnlyWhatAsksForIt() {
-        try (Shop shop = Shop.start(database, Access.JDBC, List.of(Accounts.class, Job.class))) {
-            deposit(shop, shop.createAccount());
+    void defaultsV2FenceEachTransactionThatWrites() {
+        long id = shop.createAccount();
+        Accounts accounts = shop.bean(Accounts.class);
 
-            Shop.await(() -> !fencedNames(shop).isEmpty());
-            assertThat(fencedNames(shop)).containsExactly("invoices");
-        }
+        accounts.read(id, () -> shop.jdbc.queryForList("select * from account"));
+        assertThat(fencedNames(shop)).isEmpty();
+
+        // An inner transaction must not wait for the fence of the outer one
+        TransactionTemplate inner = shop.transaction(TransactionDefinition.ISOLATION_DEFAULT);
+        inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        accounts.run(id, () -> inner.executeWithoutResult(status -> deposit(shop, id)));
+        assertThat(shop.committedBalance(id)).isOne();
+        assertThat(fencedNames(shop)).containsExactly("account");
+
+        // Holders of different permits do not fence each other
+        accounts.export(() ->
+                CompletableFuture.runAsync(() -> accounts.export(() -> {})).join());
+        assertThat(fencedNames(shop)).hasSize(3);
     }
 
     @Test
-    void defaultsV2FenceEachTransactionThatWrites() {
-        try (Shop shop = start(V2)) {
-            long id = shop.createAccount();
-            Accounts accounts = shop.bean(Accounts.class);
+    void oldSnapshotFailsOnlyIfAnotherHolderHasCommitted() {
+        verifyOldSnapshots(shop);
+    }
 
-            accounts.read(id, () -> shop.jdbc.queryForList("select * from account"));
-            assertThat(fencedNames(shop)).isEmpty();
-
-            // An inner transaction must not wait for the fence of the outer one
-            TransactionTemplate inner = shop.transaction(TransactionDefinition.ISOLATION_DEFAULT);
-            inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-            accounts.run(id, () -> inner.executeWithoutResult(status -> deposit(shop, id)));
-            assertThat(shop.committedBalance(id)).isOne();
-            assertThat(fencedNames(shop)).containsExactly("account");
-
-            // Holders of different permits do not fence each other
-            accounts.export(() ->
-                    CompletableFuture.runAsync(() -> accounts.export(() -> {})).join());
-            assertThat(fencedNames(shop)).hasSize(3);
+    @Test
+    void routerUsesTheTableOfItsDefaultDatabase() {
+        try (HikariDataSource pool = Shop.pool(database);
+                Shop routed = new Shop(Shop.route(pool, pool), database, Access.JDBC, List.of(Accounts.class), V2)) {
+            verifyOldSnapshots(routed);
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void oldSnapshotFailsOnlyIfAnotherHolderHasCommitted(boolean isRouted) {
-        try (HikariDataSource pool = Shop.pool(database);
-                Shop shop = new Shop(
-                        isRouted ? Shop.route(pool, pool) : pool, database, Access.JDBC, List.of(Accounts.class), V2)) {
-            TransactionTemplate snapshot = shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
-            long id = shop.createAccount();
-            long otherId = shop.createAccount();
-            // In the first round, the lock has no row yet
-            for (int round = 1; round <= 2; round++) {
-                assertThatExceptionOfType(ConcurrencyFailureException.class)
-                        .isThrownBy(() -> snapshot.executeWithoutResult(status -> {
-                            shop.jdbc.queryForList("select * from account");
-                            CompletableFuture.runAsync(() -> deposit(shop, id)).join();
-                            deposit(shop, id);
-                        }))
-                        // H2 has a snapshot for each table, so there the update fails
-                        .withMessageContaining(server == Server.H2 ? "update account" : "Repeat the transaction");
+    private void verifyOldSnapshots(Shop shop) {
+        TransactionTemplate snapshot = shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+        long id = shop.createAccount();
+        long otherId = shop.createAccount();
+        // In the first round, the lock has no row yet
+        for (int round = 1; round <= 2; round++) {
+            assertThatExceptionOfType(ConcurrencyFailureException.class)
+                    .isThrownBy(() -> snapshot.executeWithoutResult(status -> {
+                        shop.jdbc.queryForList("select * from account");
+                        CompletableFuture.runAsync(() -> deposit(shop, id)).join();
+                        deposit(shop, id);
+                    }))
+                    // H2 has a snapshot for each table, so there the update fails
+                    .withMessageContaining(server == Server.H2 ? "update account" : "Repeat the transaction");
 
-                snapshot.executeWithoutResult(status -> {
-                    shop.jdbc.queryForList("select * from account");
-                    CompletableFuture.runAsync(() -> deposit(shop, otherId)).join();
-                    deposit(shop, id);
-                    deposit(shop, id);
-                });
-                assertThat(shop.committedBalance(id)).isEqualTo(3 * round);
-            }
+            snapshot.executeWithoutResult(status -> {
+                shop.jdbc.queryForList("select * from account");
+                CompletableFuture.runAsync(() -> deposit(shop, otherId)).join();
+                deposit(shop, id);
+                deposit(shop, id);
+            });
+            assertThat(shop.committedBalance(id)).isEqualTo(3 * round);
         }
     }
 
     @Test
     void transactionOfAnOldHolderDoesNotBegin() {
-        try (Shop shop = start(V2)) {
-            long id = shop.createAccount();
-            deposit(shop, id);
-            shop.outside.update("update coordination_fence set token = ?", Long.MAX_VALUE);
-            Accounts accounts = shop.bean(Accounts.class);
-            AtomicInteger calls = new AtomicInteger();
+        long id = shop.createAccount();
+        deposit(shop, id);
+        shop.outside.update("update coordination_fence set token = ?", Long.MAX_VALUE);
+        Accounts accounts = shop.bean(Accounts.class);
+        AtomicInteger calls = new AtomicInteger();
 
+        assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> accounts.run(id, calls::incrementAndGet));
+        shop.inTransaction(() -> {
             assertThatExceptionOfType(StaleTokenException.class)
-                    .isThrownBy(() -> accounts.run(id, calls::incrementAndGet));
-            shop.inTransaction(() -> {
-                assertThatExceptionOfType(StaleTokenException.class)
-                        .isThrownBy(() -> accounts.runInNewTransaction(id, calls::incrementAndGet));
-                shop.deposit(id, () -> {});
-            });
+                    .isThrownBy(() -> accounts.runInNewTransaction(id, calls::incrementAndGet));
+            shop.deposit(id, () -> {});
+        });
 
-            assertThat(calls).hasValue(0);
-            assertThat(shop.committedBalance(id)).isEqualTo(2);
-            assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
-            assertThat(shop.bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
-                    .isZero();
-        }
+        assertThat(calls).hasValue(0);
+        assertThat(shop.committedBalance(id)).isEqualTo(2);
+        assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+        assertThat(shop.bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
+                .isZero();
     }
 
     /** On MariaDB, MySQL and H2, such a statement commits the transaction, and so lets the next holder in. */
     @Test
     void holderIsStillFencedAfterItHasTruncatedATable() {
-        try (Shop shop = start(V2)) {
-            long id = shop.createAccount();
+        long id = shop.createAccount();
 
-            assertThatExceptionOfType(StaleTokenException.class)
-                    .isThrownBy(() -> shop.bean(Accounts.class).run(id, () -> {
-                        shop.jdbc.execute("truncate table coupon");
-                        shop.deposit(id, () -> shop.outside.update("update coordination_fence set token = token + 1"));
-                    }));
+        assertThatExceptionOfType(StaleTokenException.class)
+                .isThrownBy(() -> shop.bean(Accounts.class).run(id, () -> {
+                    shop.jdbc.execute("truncate table coupon");
+                    shop.deposit(id, () -> shop.outside.update("update coordination_fence set token = token + 1"));
+                }));
 
-            assertThat(shop.committedBalance(id)).isZero();
-        }
+        assertThat(shop.committedBalance(id)).isZero();
     }
 
     @Test
     void forcedReleaseStopsTheTransactionsOfTheHolder() throws InterruptedException {
-        try (Shop shop = start(V2)) {
-            DistributedLockManager locks = shop.bean(DistributedLockManager.class);
-            LockReleaseEndpoint endpoint =
-                    new LockReleaseEndpoint(locks, List.of(shop.bean(JdbcFencingGuard.class)), event -> {});
-            long id = shop.createAccount();
+        DistributedLockManager locks = shop.bean(DistributedLockManager.class);
+        LockReleaseEndpoint endpoint =
+                new LockReleaseEndpoint(locks, List.of(shop.bean(JdbcFencingGuard.class)), event -> {});
+        long id = shop.createAccount();
 
-            try (Lease lease = locks.acquire(Resource.named("stuck"))) {
-                shop.inTransaction(() -> shop.deposit(id, () -> {}));
-                CompletableFuture.runAsync(
-                                () -> endpoint.release(lease.resource().name(), null, SecurityContext.NONE))
-                        .join();
+        try (Lease lease = locks.acquire(Resource.named("stuck"))) {
+            shop.inTransaction(() -> shop.deposit(id, () -> {}));
+            CompletableFuture.runAsync(() -> endpoint.release(lease.resource().name(), null, SecurityContext.NONE))
+                    .join();
 
-                assertThatExceptionOfType(StaleTokenException.class)
-                        .isThrownBy(() -> shop.inTransaction(() -> shop.deposit(id, () -> {})));
-            }
-
-            assertThat(shop.committedBalance(id)).isOne();
+            assertThatExceptionOfType(StaleTokenException.class)
+                    .isThrownBy(() -> shop.inTransaction(() -> shop.deposit(id, () -> {})));
         }
-    }
 
-    @Test
-    void firstFencedLockNeedsNoFurtherConnectionOfThePool() {
-        HikariDataSource pool = Shop.pool(database);
-        pool.setMaximumPoolSize(1);
-        try (Shop shop = new Shop(pool, database, Access.JDBC, List.of())) {
-            DistributedLockManager locks = shop.bean(DistributedLockManager.class);
-            LockOptions fenced = LockOptions.defaults().withFenced(true);
-
-            shop.inTransaction(() ->
-                    assertThatNoException().isThrownBy(() -> locks.run(Resource.named("first"), fenced, lease -> {})));
-
-            assertThat(fencedNames(shop)).containsExactly("first");
-        }
+        assertThat(shop.committedBalance(id)).isOne();
     }
 
     @Test
     void rowsAreDeletedADayAfterTheirLastUse() {
-        try (Shop shop = start(V2)) {
-            long unused = shop.createAccount();
-            long used = shop.createAccount();
-            deposit(shop, unused);
-            deposit(shop, used);
-            shop.inTransaction(() ->
-                    shop.bean(JdbcFencingGuard.class).check(Resource.of("guarded", "by hand"), new FencingToken(7)));
-            shop.outside.update(
-                    "update coordination_fence set used_at = used_at - ?",
-                    Duration.ofHours(25).toMillis());
-            deposit(shop, used);
+        long unused = shop.createAccount();
+        long used = shop.createAccount();
+        deposit(shop, unused);
+        deposit(shop, used);
+        shop.inTransaction(
+                () -> shop.bean(JdbcFencingGuard.class).check(Resource.of("guarded", "by hand"), new FencingToken(7)));
+        shop.outside.update(
+                "update coordination_fence set used_at = used_at - ?",
+                Duration.ofHours(25).toMillis());
+        deposit(shop, used);
 
-            shop.bean(FenceSweeper.class).store().sweep();
+        shop.bean(FenceSweeper.class).store().sweep();
 
-            assertThat(shop.outside.queryForList("select lock_key from coordination_fence", String.class))
-                    .containsExactlyInAnyOrder(Long.toString(used), "by hand");
-            deposit(shop, unused);
-            assertThat(shop.committedBalance(unused)).isEqualTo(2);
-        }
-    }
-
-    @Test
-    void tableOfTheLastReleaseStillFences() {
-        start().close();
-        new JdbcTemplate(database).execute("alter table coordination_fence drop column used_at");
-        try (Shop shop = start(V2, "coordination.jdbc.initialize-schema=never")) {
-            long id = shop.createAccount();
-            deposit(shop, id);
-            shop.bean(FenceSweeper.class).store().sweep();
-            shop.outside.update("update coordination_fence set token = ?", Long.MAX_VALUE);
-
-            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> deposit(shop, id));
-            assertThat(shop.committedBalance(id)).isOne();
-        }
-    }
-
-    @Test
-    void startFailsIfAMethodCannotBeFenced() {
-        assertThatException()
-                .isThrownBy(() -> Shop.start(
-                        database,
-                        Access.JDBC,
-                        List.of(Accounts.class, ReactiveMethod.class),
-                        V2,
-                        "coordination.jdbc.initialize-schema=never"))
-                .withStackTraceContaining("reactive transactions cannot be fenced")
-                .withStackTraceContaining("A fenced lock needs the table");
+        assertThat(shop.outside.queryForList("select lock_key from coordination_fence", String.class))
+                .containsExactlyInAnyOrder(Long.toString(used), "by hand");
+        deposit(shop, unused);
+        assertThat(shop.committedBalance(unused)).isEqualTo(2);
     }
 }

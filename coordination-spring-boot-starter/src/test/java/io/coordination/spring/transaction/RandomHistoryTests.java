@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Hibernate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -37,6 +38,7 @@ import org.springframework.transaction.annotation.Transactional;
  * after each commit the rows must equal the sums of all committed changes. A request locks each row that it writes, but
  * may have changed it before. A commit may be refused only after a conflict.
  */
+@Tag("system")
 class RandomHistoryTests {
 
     private static final int HISTORIES = Integer.getInteger("histories", 20);
@@ -54,9 +56,7 @@ class RandomHistoryTests {
     }
 
     @ParameterizedTest
-    @StoreSource(
-            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
-            embeddedOnly = "POSTGRESQL")
+    @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void eachHistoryIsSerialOrHasAnException(Server server) {
         try (Shop shop = Shop.start(server.createDatabase(), Access.JPA, List.of(Locks.class))) {
             shop.outside.update(IntStream.range(0, CROWD)

@@ -7,16 +7,16 @@
         <groupId>io.coordination</groupId>
         <artifactId>coordination-tests</artifactId>
         <version>0.4.0</version>
+        <relativePath>../../pom.xml</relativePath>
     </parent>
 
-    <artifactId>coordination-kotlin-tests</artifactId>
+    <artifactId>coordination-system-kotlin</artifactId>
 
-    <name>Coordination: Kotlin tests</name>
+    <name>Coordination: system tests with Kotlin</name>
     <description>The starter in a Kotlin application, with suspending functions and flows</description>
 
     <properties>
-        <!-- The build ends with these tests, and those of jobs mostly wait -->
-        <test.processes>2</test.processes>
+        <skipTests>false</skipTests>
     </properties>
 
     <dependencies>

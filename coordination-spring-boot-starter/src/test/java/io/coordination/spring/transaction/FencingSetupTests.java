@@ -1,0 +1,113 @@
+package io.coordination.spring.transaction;
+
+import static io.coordination.spring.transaction.FencingRulesTests.V2;
+import static io.coordination.spring.transaction.FencingRulesTests.deposit;
+import static io.coordination.spring.transaction.FencingRulesTests.fencedNames;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.annotation.WithLock;
+import io.coordination.jdbc.StoreSource;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.lock.StaleTokenException;
+import io.coordination.spring.internal.fencing.FenceSweeper;
+import io.coordination.spring.transaction.FencingRulesTests.Accounts;
+import io.coordination.spring.transaction.Shop.Access;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
+import reactor.core.publisher.Mono;
+
+/** Tests fenced locks in applications with other defaults, pools, tables and methods. */
+class FencingSetupTests {
+
+    @EnableScheduling
+    static class Job {
+        @Scheduled(fixedDelay = 50)
+        @SchedulerLock(name = "invoices", fenced = true)
+        @Transactional
+        public void sendInvoices() {}
+    }
+
+    static class ReactiveMethod {
+        @WithLock(name = "account", fenced = true)
+        public Mono<Void> deposit() {
+            return Mono.empty();
+        }
+    }
+
+    @Test
+    void defaultsV1FenceOnlyWhatAsksForIt() {
+        DataSource database = Server.H2.createDatabase();
+        try (Shop shop = Shop.start(database, Access.JDBC, List.of(Accounts.class, Job.class))) {
+            deposit(shop, shop.createAccount());
+
+            Shop.await(() -> !fencedNames(shop).isEmpty());
+            assertThat(fencedNames(shop)).containsExactly("invoices");
+        }
+    }
+
+    @ParameterizedTest
+    @StoreSource(
+            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+            embeddedOnly = "POSTGRESQL")
+    void firstFencedLockNeedsNoFurtherConnectionOfThePool(Server server) {
+        DataSource database = server.createDatabase();
+        HikariDataSource pool = Shop.pool(database);
+        pool.setMaximumPoolSize(1);
+        try (Shop shop = new Shop(pool, database, Access.JDBC, List.of())) {
+            DistributedLockManager locks = shop.bean(DistributedLockManager.class);
+            LockOptions fenced = LockOptions.defaults().withFenced(true);
+
+            shop.inTransaction(() ->
+                    assertThatNoException().isThrownBy(() -> locks.run(Resource.named("first"), fenced, lease -> {})));
+
+            assertThat(fencedNames(shop)).containsExactly("first");
+        }
+    }
+
+    @ParameterizedTest
+    @StoreSource(
+            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+            embeddedOnly = "POSTGRESQL")
+    void tableOfTheLastReleaseStillFences(Server server) {
+        DataSource database = server.createDatabase();
+        Shop.start(database, Access.JDBC, List.of()).close();
+        new JdbcTemplate(database).execute("alter table coordination_fence drop column used_at");
+        try (Shop shop = Shop.start(
+                database, Access.JDBC, List.of(Accounts.class), V2, "coordination.jdbc.initialize-schema=never")) {
+            long id = shop.createAccount();
+            deposit(shop, id);
+            shop.bean(FenceSweeper.class).store().sweep();
+            shop.outside.update("update coordination_fence set token = ?", Long.MAX_VALUE);
+
+            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> deposit(shop, id));
+            assertThat(shop.committedBalance(id)).isOne();
+        }
+    }
+
+    @Test
+    void startFailsIfAMethodCannotBeFenced() {
+        DataSource database = Server.H2.createDatabase();
+        assertThatException()
+                .isThrownBy(() -> Shop.start(
+                        database,
+                        Access.JDBC,
+                        List.of(Accounts.class, ReactiveMethod.class),
+                        V2,
+                        "coordination.jdbc.initialize-schema=never"))
+                .withStackTraceContaining("reactive transactions cannot be fenced")
+                .withStackTraceContaining("A fenced lock needs the table");
+    }
+}
