@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -35,6 +36,7 @@ import tools.jackson.databind.JsonNode;
  * listeners.
  */
 @Timeout(180)
+@Tag("system")
 class DurableListenersOverHttpTests {
 
     private static final String[] ENABLE_ACTIONS = {

@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -34,6 +35,7 @@ import tools.jackson.databind.JsonNode;
  * started by the operator. The database is reached through a {@link Wire}, a proxy that can simulate network failures.
  */
 @Timeout(180)
+@Tag("system")
 class StuckOperationsOverHttpTests {
 
     private static final String[] ENABLE_ACTIONS = {

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -31,6 +32,7 @@ import org.springframework.web.bind.annotation.RestController;
  * Verifies that instances keep voting and renewing while all their request threads are blocked, because links have
  * their own port and threads.
  */
+@Tag("system")
 class BlockedRequestsTests {
 
     private static final int REQUESTS = 8;

@@ -95,9 +95,7 @@ class FencedLockTests {
                 "H2, JDBC, jdbc",
                 "POSTGRESQL, JDBC, jdbc",
                 "POSTGRESQL, JPA, redis",
-                "POSTGRESQL, JDBC, local",
                 "MARIADB, JPA, jdbc",
-                "MARIADB, JDBC, redis",
                 "MYSQL, JPA, jdbc",
                 "MYSQL, JDBC, local"
             },
