@@ -142,6 +142,16 @@ final class HighWaterMarks {
         });
     }
 
+    /** Fails if the database has rolled back the number, unless the commit would notice that anyway. */
+    void requireStillStored(List<String> key, long number) {
+        if (!transaction.require().noticesRollbacks()) {
+            HighWaterMarkUpdate update = toUpdate(key, number);
+            if (!run(jdbc -> update.readStoredNumber(jdbc, "")).contains(number)) {
+                throw new TransactionAbortedException("");
+            }
+        }
+    }
+
     /** Like {@link #raise}, but in a new transaction that waits at most {@code timeout} for other transactions. */
     void raiseInNewTransaction(List<String> key, long number, String errorPrefix, Duration timeout) {
         TransactionTemplate template =

@@ -117,6 +117,7 @@ public final class JdbcInbox implements Inbox {
                         }
                         if (isNew) {
                             listener.run();
+                            marks.requireStillStored(key, message.number());
                         }
                         return isNew;
                     });

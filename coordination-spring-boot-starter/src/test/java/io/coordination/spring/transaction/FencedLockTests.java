@@ -1,6 +1,7 @@
 package io.coordination.spring.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -22,9 +23,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -155,6 +158,27 @@ class FencedLockTests {
             snapshot.executeWithoutResult(status -> deposit.run());
 
             assertThat(shop.committedBalance(id)).isOne();
+        }
+    }
+
+    /** PostgreSQL takes the snapshot before it would wait, so the new holder would not see what the old one commits. */
+    @Test
+    void transactionWithASnapshotDoesNotWaitForAnAdvisoryLock() {
+        DataSource database = Server.POSTGRESQL.createDatabase();
+        String withoutTables = "coordination.jdbc.initialize-schema=never";
+        try (Shop old = start(Shop.route(database, null), database, Access.JDBC, "local", withoutTables);
+                Shop next = start(Shop.route(database, null), database, Access.JDBC, "local", withoutTables)) {
+            long id = old.createAccount();
+            Deposit paused =
+                    new Deposit(old, id, (shop, account, work) -> runFenced(Route.ANNOTATION, shop, account, work));
+            paused.awaitRead();
+            TransactionTemplate snapshot = next.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+
+            assertThatExceptionOfType(CannotAcquireLockException.class)
+                    .isThrownBy(() -> snapshot.executeWithoutResult(
+                            status -> next.bean(Accounts.class).fenced(id, () -> {})));
+
+            assertThat(paused.finish()).isNull();
         }
     }
 

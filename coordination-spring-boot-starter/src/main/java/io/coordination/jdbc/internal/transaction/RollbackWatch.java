@@ -108,7 +108,7 @@ final class RollbackWatch {
         if (connection.isAborted(requiresLiveConnection)) {
             return TransactionState.ROLLED_BACK;
         }
-        return connection.needsMarker() ? TransactionState.MAY_HAVE_COMMITTED : TransactionState.INTACT;
+        return connection.commitsImplicitly() ? TransactionState.MAY_HAVE_COMMITTED : TransactionState.INTACT;
     }
 
     /** Returns a check that also commits if the transaction is intact, or null if the check must come first. */

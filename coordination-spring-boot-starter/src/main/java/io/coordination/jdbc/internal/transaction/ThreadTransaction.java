@@ -271,6 +271,11 @@ public final class ThreadTransaction {
         rowLockChecks.put(row, check);
     }
 
+    /** Returns false if {@linkplain #watch() watching} cannot notice a rollback, as with JTA or an unknown database. */
+    public boolean noticesRollbacks() {
+        return connection != null && rollbackWatch.isReliable();
+    }
+
     /**
      * Makes sure just before the commit that the server has not closed the connection. Otherwise, the outcome would be
      * unknown after a timeout of the server.

@@ -118,6 +118,11 @@ public final class TransactionConnection {
         return behavior() != RollbackBehavior.POSTGRESQL;
     }
 
+    /** Whether the database is known to commit the transaction for a statement such as {@code truncate}. */
+    boolean commitsImplicitly() {
+        return needsMarker() && behavior() != RollbackBehavior.UNKNOWN;
+    }
+
     /** Returns null if no marker could be left. */
     @Nullable
     Marker leaveMarker() {

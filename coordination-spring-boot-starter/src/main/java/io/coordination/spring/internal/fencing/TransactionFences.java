@@ -95,8 +95,8 @@ public final class TransactionFences implements FencingListener, LockedWorkListe
 
     private static IllegalStateException unknownSnapshot(Lease lease) {
         return new IllegalStateException("The lock " + lease.resource().name() + " must be acquired before this"
-                + " REPEATABLE READ transaction reads. Its database has no fence table that would show whether another"
-                + " holder has committed since, so an update could be lost. Acquire the lock before the transaction"
+                + " REPEATABLE READ transaction reads. It does not run in the application's default database, whose fence table would show whether another"
+                + " holder has committed since. So an update could be lost. Acquire the lock before the transaction"
                 + " begins, or use READ_COMMITTED.");
     }
 
