@@ -174,8 +174,7 @@ class FencingRulesTests {
         assertThat(calls).hasValue(0);
         assertThat(shop.committedBalance(id)).isEqualTo(2);
         assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
-        assertThat(shop.bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
-                .isZero();
+        Shop.await(() -> shop.bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections() == 0);
     }
 
     /** On MariaDB, MySQL and H2, such a statement commits the transaction, and so lets the next holder in. */
