@@ -5,7 +5,6 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -89,15 +88,15 @@ final class HighWaterMarks {
     }
 
     /**
-     * Stores a number if the comparison with the stored number allows it. The transaction then commits only with that
-     * number.
+     * Stores a number if the comparison with the stored number allows it, and then watches the transaction.
      *
      * @param errorPrefix the start of any exception message
-     * @return whether the number was stored
+     * @return the stored update, or null if the number was refused
      * @throws IllegalStateException if the calling thread has no transaction on this data source, or the table is
      *     missing
      */
-    boolean raise(List<String> key, long number, String errorPrefix) {
+    @Nullable
+    HighWaterMarkUpdate raise(List<String> key, long number, String errorPrefix) {
         ThreadTransaction open = transaction.find();
         if (open == null) {
             String reason = ThreadTransaction.open() != null
@@ -106,49 +105,43 @@ final class HighWaterMarks {
             throw new IllegalStateException(errorPrefix + ": " + reason + ". " + layout.advice());
         }
         try {
-            HighWaterMarkUpdate update = toUpdate(key, number);
-            boolean isRaised = run(jdbc -> format(jdbc).dialect().raiseHighWaterMark(jdbc, update));
-            if (isRaised) {
-                open.watch();
+            HighWaterMarkUpdate update = run(jdbc ->
+                    format(jdbc).toUpdate(table(), layout.keys(), key, layout.number(), number, layout.comparison()));
+            if (!run(jdbc -> format(jdbc).dialect().raiseHighWaterMark(jdbc, update))) {
+                return null;
             }
-            return isRaised;
+            open.watch();
+            return update;
         } catch (DataAccessException e) {
             throw layout.table().translateFailure(e, errorPrefix + ": ");
         }
     }
 
-    private HighWaterMarkUpdate toUpdate(List<String> key, long number) {
-        return run(jdbc ->
-                format(jdbc).toUpdate(table(), layout.keys(), key, layout.number(), number, layout.comparison()));
-    }
-
     /** See {@link CallersTransaction#watchRowLock}. */
-    void watchRowLock(List<String> key, long number, Supplier<RuntimeException> failure) {
-        transaction.watchRowLock(toUpdate(key, number), failure);
+    void watchRowLock(HighWaterMarkUpdate update, Supplier<RuntimeException> failure) {
+        transaction.watchRowLock(update, failure);
     }
 
     /**
      * Makes the commit fail unless the number is still stored, where that takes no round trip. This notices a rollback
      * that the application itself has sent, after which PostgreSQL reports an intact transaction.
      */
-    void confirmWithCommit(List<String> key, long number) {
+    void confirmWithCommit(HighWaterMarkUpdate update) {
         Sql confirmation = new Sql(
                 "update %1$s set %2$s = %2$s where id = ? and %2$s >= ?".formatted(table(), layout.number()),
-                run(this::format).id(key),
-                number);
-        Objects.requireNonNull(transaction.find()).beforeCommit(() -> {
+                update.id(),
+                update.number());
+        transaction.require().beforeCommit(() -> {
             boolean unused = transaction.requireWithCommit(
                     confirmation, CallersTransaction.Planning.CACHED, 1, () -> new TransactionAbortedException(""));
         });
     }
 
     /** Fails if the database has rolled back the number, unless the commit would notice that anyway. */
-    void requireStillStored(List<String> key, long number) {
-        if (!transaction.require().noticesRollbacks()) {
-            HighWaterMarkUpdate update = toUpdate(key, number);
-            if (!run(jdbc -> update.readStoredNumber(jdbc, "")).contains(number)) {
-                throw new TransactionAbortedException("");
-            }
+    void requireStillStored(HighWaterMarkUpdate update) {
+        if (!transaction.require().noticesRollbacks()
+                && !run(jdbc -> update.readStoredNumber(jdbc, "")).contains(update.number())) {
+            throw new TransactionAbortedException("");
         }
     }
 
@@ -159,7 +152,7 @@ final class HighWaterMarks {
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         template.setTimeout((int) timeout.toSeconds());
         template.executeWithoutResult(status -> {
-            boolean unused = raise(key, number, errorPrefix);
+            HighWaterMarkUpdate unused = raise(key, number, errorPrefix);
         });
     }
 

@@ -92,11 +92,11 @@ public final class JdbcFencingGuard implements Fence {
      */
     public void check(Resource resource, FencingToken token) {
         HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(tokenTables);
-        List<String> key = FenceTable.key(resource);
-        if (!marks.raise(key, token.value(), errorPrefix(resource))) {
+        HighWaterMarkUpdate update = marks.raise(FenceTable.key(resource), token.value(), errorPrefix(resource));
+        if (update == null) {
             throw new StaleTokenException(resource, token);
         }
-        marks.watchRowLock(key, token.value(), () -> new StaleTokenException(resource, token));
+        marks.watchRowLock(update, () -> new StaleTokenException(resource, token));
     }
 
     /**

@@ -108,18 +108,19 @@ public final class JdbcInbox implements Inbox {
                     .execute(transactionManager, propagation(), handling, (status, listener) -> {
                         // Raise the number first, so that another process with this node id waits here
                         HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(highWaterMarks);
-                        boolean isNew = marks.raise(
+                        HighWaterMarkUpdate update = marks.raise(
                                 key,
                                 message.number(),
                                 "The message " + message + " cannot be handled exactly once by \"" + subscriber + "\"");
-                        if (isNew && status.isNewTransaction()) {
-                            marks.confirmWithCommit(key, message.number());
+                        if (update == null) {
+                            return false;
                         }
-                        if (isNew) {
-                            listener.run();
-                            marks.requireStillStored(key, message.number());
+                        if (status.isNewTransaction()) {
+                            marks.confirmWithCommit(update);
                         }
-                        return isNew;
+                        listener.run();
+                        marks.requireStillStored(update);
+                        return true;
                     });
             if (usedRows.size() < MAXIMUM_USED_ROWS) {
                 usedRows.add(new UsedRow(key, message.sender()));

@@ -45,7 +45,7 @@ public interface FenceStore extends AutoCloseable {
     Protection lock(ThreadTransaction transaction, List<Lease> leases);
 
     /**
-     * Reads what it needs to know about the database, unless the database does not respond.
+     * Reads the database's type and the format of its table, unless the database does not respond.
      *
      * @return false if locks cannot be fenced in the application's database
      * @throws IllegalStateException if the table is missing

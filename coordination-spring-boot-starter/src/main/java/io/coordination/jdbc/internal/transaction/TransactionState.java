@@ -1,6 +1,6 @@
 package io.coordination.jdbc.internal.transaction;
 
-/** What the database has done with a transaction before its commit. */
+/** The state in which the check before the commit finds a transaction. */
 enum TransactionState {
     INTACT,
     /** No work is lost, but a statement such as {@code truncate} may have committed it and released its row locks. */

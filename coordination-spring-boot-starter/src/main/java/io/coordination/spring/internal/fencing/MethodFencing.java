@@ -24,8 +24,8 @@ public interface MethodFencing {
     void validate(FencedMethod method, List<String> problems);
 
     /**
-     * Returns what must run before each call, or null if nothing must. The action that it returns must run after the
-     * call.
+     * Returns a callback to run before each call, or null if the method needs none. The callback returns an action
+     * to run after the call.
      */
     default @Nullable Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
         return null;

@@ -28,7 +28,7 @@ final class LoadedCollection {
     /** The elements in the database, or null if they do not differ from the loaded elements. */
     private @Nullable CollectionElements currentElements;
 
-    /** Whether somebody else has changed the collection too, so that it cannot be made current. */
+    /** Whether another transaction has changed the collection too, so that it cannot be made current. */
     private boolean hasConflict;
 
     static boolean canBeStale(PersistenceContext context, PersistentCollection<?> collection, Object owner) {

@@ -223,8 +223,8 @@ final class LoadedEntity {
     }
 
     /**
-     * If somebody else has changed the attribute too, keeps its old loaded value. The entity then stays dirty, and the
-     * check of its write finds the difference.
+     * If another transaction has changed the attribute too, keeps its old loaded value. The entity then stays dirty, and
+     * the check of its write finds the difference.
      */
     private void keepIfConflicting(int attribute) {
         Object[] previous = entry.getLoadedState();

@@ -10,7 +10,7 @@ import java.util.Date;
 
 /**
  * After a write, a session remembers the value that it has sent, whereas the column may have rounded or padded it. That
- * must not count as a change by somebody else.
+ * must not count as a change by another transaction.
  */
 final class StoredValues {
 
