@@ -156,6 +156,12 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <!-- To drop the span of a tick that another instance has won -->
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-tracing</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <!-- Annotations only; not needed at runtime -->
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>

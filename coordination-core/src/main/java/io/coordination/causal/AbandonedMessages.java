@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -51,6 +52,7 @@ final class AbandonedMessages {
 
     private volatile long nextInboxCleanupAt = Long.MIN_VALUE;
 
+    private final AtomicBoolean isStarted = new AtomicBoolean();
     private volatile boolean isClosed;
 
     AbandonedMessages(DurableMessages messages, DistributedLockManager locks) {
@@ -64,8 +66,11 @@ final class AbandonedMessages {
         inboxes.add(inbox);
     }
 
+    /** Starts the periodic scan. Idempotent. */
     void start() {
-        messages.workers.execute(this::scan);
+        if (!isStarted.get() && isStarted.compareAndSet(false, true)) {
+            messages.workers.execute(this::scan);
+        }
     }
 
     /** Releases the lock, after which other processes may send this process's messages. */
@@ -164,7 +169,9 @@ final class AbandonedMessages {
     }
 
     private CompletableFuture<MessageId> send(Row row) {
-        PendingMessage message = new PendingMessage(row.topic(), row.payload(), PublishOptions.defaults()).withRow(row);
+        PendingMessage message = new PendingMessage(
+                        row.topic(), row.payload(), PublishOptions.defaults().withHeaders(row.headers()))
+                .withRow(row);
         messages.reserve(message);
         messages.add(message);
         return message.stage();

@@ -14,6 +14,7 @@ import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.channel.Body;
 import io.coordination.time.Alarm;
+import io.coordination.work.internal.Headers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -135,9 +136,9 @@ final class Broadcast {
         return isReadyToPublish() && window.hasCapacityForHandler(bytes);
     }
 
-    MessageId publish(String topic, Body payload, Guarantee guarantee, long now) {
+    MessageId publish(String topic, Body payload, Headers headers, Guarantee guarantee, long now) {
         MessageId id = new MessageId(processes.self, processes.ownLog.known() + 1);
-        Published message = new Published(id, deliveries.nextDependencies(), topic, payload, guarantee);
+        Published message = new Published(id, deliveries.nextDependencies(), topic, payload, guarantee, headers);
         processes.ownLog.add(message);
         deliveries.advance(processes.self, now);
         processes.onNewMessage(now);

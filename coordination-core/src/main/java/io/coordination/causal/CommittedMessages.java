@@ -3,6 +3,7 @@ package io.coordination.causal;
 import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Workers;
+import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,11 @@ class CommittedMessages {
     }
 
     private int reservedBytes(PendingMessage message) {
-        return Math.min(maxBytes, message.payload().length() + OVERHEAD_BYTES);
+        return Math.min(
+                maxBytes,
+                message.payload().length()
+                        + Headers.of(message.options().headers()).bytes()
+                        + OVERHEAD_BYTES);
     }
 
     /** Called when the message's transaction has ended. */

@@ -83,7 +83,8 @@ final class DurableMessages extends CommittedMessages {
     PendingMessage write(PendingMessage message) {
         reserve(message);
         try {
-            return message.withRow(outbox.add(self, message.topic(), message.payload()));
+            return message.withRow(outbox.add(
+                    self, message.topic(), message.payload(), message.options().headers()));
         } catch (RuntimeException | Error failure) {
             releaseCapacity(message);
             throw failure;

@@ -7,16 +7,21 @@ import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Lane;
 import io.coordination.runtime.Observers;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
+import io.coordination.work.internal.Headers;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Executes the effects of a {@link Broadcast} in order, after the step that produced them. */
 final class EffectRunner implements BroadcastEffects {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     final Broadcast broadcast;
     final PublicationQueue publications;
@@ -58,7 +63,7 @@ final class EffectRunner implements BroadcastEffects {
     @Override
     public void send(ProcessId to, SyncMessage message) {
         stepper.afterwards(() -> {
-            boolean unused = sendNow(to, SyncWriter.write(self, message));
+            boolean unused = sendNow(to, encode(message, readsHeaders(to)));
         });
     }
 
@@ -74,9 +79,11 @@ final class EffectRunner implements BroadcastEffects {
     @Override
     public void publish(List<ProcessId> to, Published message) {
         stepper.afterwards(() -> {
-            Body body = SyncWriter.write(self, message);
+            Body body = encode(message, true);
             for (ProcessId process : to) {
-                if (!sendNow(process, body)) {
+                if (!sendNow(
+                        process,
+                        message.headers().isEmpty() || readsHeaders(process) ? body : encode(message, false))) {
                     stepper.act(now -> broadcast.transmitter.onRefused(
                             process, message.id().number(), now));
                 }
@@ -91,7 +98,7 @@ final class EffectRunner implements BroadcastEffects {
             List<Published> batch = stepper.take(now -> broadcast.transmitter.nextBatch(to));
             while (!batch.isEmpty()) {
                 int sent = 0;
-                while (sent < batch.size() && sendNow(to, SyncWriter.write(self, batch.get(sent)))) {
+                while (sent < batch.size() && sendNow(to, encode(batch.get(sent), readsHeaders(to)))) {
                     sent++;
                 }
                 long last = sent == 0 ? 0 : batch.get(sent - 1).id().number();
@@ -102,6 +109,29 @@ final class EffectRunner implements BroadcastEffects {
                 });
             }
         });
+    }
+
+    /** Release 0.3 rejects a message with headers. */
+    private boolean readsHeaders(ProcessId process) {
+        return channel != null && channel.hasReceiver(process.nodeId(), MessageReceiver.HEADERS_SUPPORT);
+    }
+
+    private Body encode(SyncMessage message, boolean mayHaveHeaders) {
+        if (!(message instanceof Published published) || published.headers().isEmpty()) {
+            return SyncWriter.write(self, message);
+        }
+        if (mayHaveHeaders) {
+            try {
+                return SyncWriter.write(self, published);
+            } catch (IllegalArgumentException tooLong) {
+                log.warn(
+                        "The message {} is sent without its headers. With them and with its {} dependencies on other"
+                                + " instances, it exceeds 64 KiB. Publish smaller payloads.",
+                        published.id(),
+                        published.dependencies().size());
+            }
+        }
+        return SyncWriter.write(self, published.withHeaders(Headers.NONE));
     }
 
     private boolean sendNow(ProcessId to, Body body) {

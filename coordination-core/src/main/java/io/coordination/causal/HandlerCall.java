@@ -3,12 +3,17 @@ package io.coordination.causal;
 import io.coordination.causal.MessageObserver.DropReason;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.internal.HandlerInvocation;
+import io.coordination.causal.internal.PayloadReader;
 import io.coordination.channel.Body;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.RunningListener;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.Headers;
+import io.coordination.work.internal.WorkContext;
+import java.lang.reflect.Type;
 import java.time.Duration;
-import java.util.function.Predicate;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +36,17 @@ record HandlerCall(
         return Boolean.TRUE.equals(HANDLING.get());
     }
 
+    PayloadReader createReader(Subscriber<?> subscriber, List<Type> topicTypes) {
+        return new PayloadReader(subscriber, topicTypes, payloads.codec(), payloads.messaging());
+    }
+
     /**
      * Invokes the subscriber's handler. Returns true if the message was handled or became a dead letter, and so must
      * not be retried.
      */
     <T> boolean call(
             Subscriber<T> subscriber,
-            Predicate<Body> isOtherPayloadType,
+            PayloadReader reader,
             UnhandledMessage unhandled,
             int attempt,
             @Nullable ClockOrder orderToPrevious,
@@ -49,18 +58,22 @@ record HandlerCall(
         T payload;
         try {
             envelope = Envelope.unwrap(message, subscriber.type());
-            if (isForAnotherSubscriber(subscriber, envelope.request()) || isOtherPayloadType.test(envelope.payload())) {
+            if (isForAnotherSubscriber(subscriber, envelope.request())) {
                 return true;
             }
             @SuppressWarnings("unchecked") // The codec returns the type that the subscriber has declared
-            T decoded = (T) (isForwarded ? envelope : payloads.read(envelope.payload(), subscriber.type()));
+            T decoded = (T) (isForwarded ? envelope : reader.read(envelope.payload(), message.headers(), Map.of()));
+            if (decoded == null) {
+                return true;
+            }
             payload = decoded;
         } catch (Throwable unreadable) {
             handleAsDeadLetter(subscriber, message, envelope, 0, unreadable, stopwatch);
             return true;
         }
+        Headers headers = isForwarded ? message.headers() : message.headers().withoutOwn();
         ReceivedMessage<T> received =
-                new ReceivedMessage<>(message.topic(), payload, id, unhandled.clock, attempt, orderToPrevious);
+                new ReceivedMessage<>(message.topic(), payload, id, unhandled.clock, attempt, orderToPrevious, headers);
 
         Throwable failure = handle(subscriber, received, envelope.id());
         Duration elapsed = stopwatch.lap();
@@ -90,18 +103,18 @@ record HandlerCall(
      * @param stableId the id that the message keeps when another process sends it
      */
     private <T> @Nullable Throwable handle(Subscriber<T> subscriber, ReceivedMessage<T> message, MessageId stableId) {
-        Inbox inbox = subscriber.options().inbox();
+        boolean isInternal = subscriber.type() == Body.class || subscriber.type() == Envelope.class;
+        WorkContext context =
+                isInternal ? WorkContext.NONE : payloads.messaging().context();
         HANDLING.set(true);
         new RunningListener(subscriber.name(), stableId).enter();
 
         try {
-            if (inbox == null) {
-                subscriber.handler().handle(message);
-            } else if (!inbox.handleOnce(
-                    subscriber.name(),
-                    stableId,
-                    new HandlerInvocation(
-                            subscriber.handler(), () -> subscriber.handler().handle(message)))) {
+            if (!context.handle(
+                    new WorkContext.Attempt(subscriber.name(), stableId, message.attempt()),
+                    message.topic(),
+                    Headers.of(message.headers()),
+                    () -> handleUnlessDuplicate(subscriber, message, stableId))) {
                 observers.tell(observer -> observer.dropped(DropReason.DUPLICATE));
             }
             return null;
@@ -113,6 +126,20 @@ record HandlerCall(
         }
     }
 
+    private static <T> boolean handleUnlessDuplicate(
+            Subscriber<T> subscriber, ReceivedMessage<T> message, MessageId stableId) throws Exception {
+        Inbox inbox = subscriber.options().inbox();
+        if (inbox == null) {
+            subscriber.handler().handle(message);
+            return true;
+        }
+        return inbox.handleOnce(
+                subscriber.name(),
+                stableId,
+                new HandlerInvocation(
+                        subscriber.handler(), () -> subscriber.handler().handle(message)));
+    }
+
     private void handleAsDeadLetter(
             Subscriber<?> subscriber,
             Published message,
@@ -122,7 +149,8 @@ record HandlerCall(
             Stopwatch stopwatch) {
         // Copy the payload, because dead letters are retained for a long time
         Body payload = Body.of(envelope.payload().bytes());
-        DeadLetter letter = new DeadLetter(subscriber.name(), message.topic(), message.id(), payload, attempts, cause);
+        DeadLetter letter = new DeadLetter(
+                subscriber.name(), message.topic(), message.id(), payload, attempts, cause, message.headers());
         observers.tell(observer -> observer.deadLetter(letter));
         try {
             if (keptDeadLetters != null) {

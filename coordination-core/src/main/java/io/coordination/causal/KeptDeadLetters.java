@@ -113,7 +113,8 @@ public final class KeptDeadLetters {
                             Envelope.redelivery(request, letter.payload()),
                             PublishOptions.defaults()
                                     .withGuarantee(Guarantee.HANDLED)
-                                    .withConfirmWithin(CONFIRM_TIMEOUT))
+                                    .withConfirmWithin(CONFIRM_TIMEOUT)
+                                    .withHeaders(letter.headers()))
                     .whenComplete((id, failure) -> subscribersByRequest.remove(request));
             synchronized (letters) {
                 letters.remove(letter);

@@ -15,6 +15,9 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
 
     static final Destination DESTINATION = new Destination("messages");
 
+    /** An instance registers a receiver for this destination to show that it reads messages with headers. */
+    static final Destination HEADERS_SUPPORT = new Destination("message-headers");
+
     @Override
     public void received(ProcessId from, Body body) throws MalformedMessageException {
         receiver.accept(from, List.of(SyncReader.read(from, compactIfNeeded(body, body.length()))));

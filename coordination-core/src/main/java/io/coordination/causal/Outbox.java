@@ -2,6 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
+import io.coordination.work.internal.Headers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,18 @@ public interface Outbox {
      * @throws IllegalStateException if the thread's transaction cannot write to this outbox
      */
     Row add(ProcessId owner, String topic, Body payload);
+
+    /**
+     * Like {@link #add(ProcessId, String, Body)}, and stores the headers for {@link #first}. The default implementation
+     * does not store them, and therefore refuses a message on which the application has set any.
+     */
+    default Row add(ProcessId owner, String topic, Body payload, Map<String, String> headers) {
+        if (Headers.of(headers).isRequired()) {
+            throw new IllegalStateException("A message to the topic \"" + topic + "\" has headers, which the outbox "
+                    + getClass().getName() + " does not store. Implement its method add with headers.");
+        }
+        return add(owner, topic, payload);
+    }
 
     /**
      * Assigns ids and a new owner to messages, in one transaction.
@@ -60,5 +73,17 @@ public interface Outbox {
      * @param owner the process that sends it
      * @param id null until the message is first sent
      */
-    record Row(String key, ProcessId owner, @Nullable MessageId id, String topic, Body payload) {}
+    record Row(
+            String key,
+            ProcessId owner,
+            @Nullable MessageId id,
+            String topic,
+            Body payload,
+            Map<String, String> headers) {
+
+        /** Creates a message without headers. */
+        public Row(String key, ProcessId owner, @Nullable MessageId id, String topic, Body payload) {
+            this(key, owner, id, topic, payload, Map.of());
+        }
+    }
 }

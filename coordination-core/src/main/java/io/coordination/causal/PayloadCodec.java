@@ -1,5 +1,7 @@
 package io.coordination.causal;
 
+import io.coordination.Internal;
+import io.coordination.causal.internal.PayloadChecks;
 import io.coordination.channel.Body;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -25,7 +27,7 @@ public interface PayloadCodec {
      * Deserializes a payload. Never returns null.
      *
      * @param bytes the result of {@link #write} in this or another process
-     * @throws Exception if the bytes are not of the given type, in which case the message becomes a dead letter
+     * @throws Exception if the bytes are not of the given type, in which case the message becomes a dead letter, on a durable topic after other instances have had time to read it
      */
     Object read(byte[] bytes, Type type) throws Exception;
 
@@ -38,8 +40,7 @@ public interface PayloadCodec {
     }
 
     /**
-     * Distinguishes two payload types that are used in the same topic, so that a subscriber does not receive payloads
-     * of another subscriber's type.
+     * Distinguishes two payload types that are used in the same topic, if a message has no {@linkplain MessageType name} that does so.
      *
      * @return a fast predicate that matches payloads of the other type but not of the declared type, or null if there
      *     is no such predicate
@@ -60,5 +61,15 @@ public interface PayloadCodec {
                 .filter(Objects::nonNull)
                 .reduce(Predicate::or)
                 .orElse(payload -> false);
+    }
+
+    /**
+     * {@return the checks for lost values, or null if this codec has none}
+     *
+     * @hidden
+     */
+    @Internal
+    default @Nullable PayloadChecks checks() {
+        return null;
     }
 }

@@ -50,7 +50,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         channel = builder.channel;
         observers = builder.allObservers();
         refusalFactory = new RefusalFactory(observers);
-        serializer = new PayloadSerializer(builder.codec, refusalFactory);
+        serializer = new PayloadSerializer(builder.codec, refusalFactory, builder.messaging);
         shutdownTimeout = builder.shutdownTimeout;
         stepper = new Stepper(builder.timeSource, builder.scheduler, this::afterStep);
         HandlerCall handlerCall = new HandlerCall(
@@ -61,6 +61,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         queues = effects.queues;
         if (channel != null) {
             channel.receive(MessageReceiver.DESTINATION, new MessageReceiver(this::onReceived));
+            channel.receive(MessageReceiver.HEADERS_SUPPORT, (sender, body) -> {});
             channel.receive(StopNotice.DESTINATION, (sender, body) -> onReceived(sender, StopNotice.read(body)));
             Channel.Subscription unused = channel.watch(this::onMemberChanged);
         }
@@ -70,7 +71,10 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        Body body = serializer.write(topic, payload, SyncMessage.MAX_PAYLOAD_BYTES);
+        return serializer.publish(topic, payload, options, SyncMessage.MAX_PAYLOAD_BYTES, this::send);
+    }
+
+    private CompletionStage<MessageId> send(String topic, Body body, PublishOptions options) {
         boolean isInHandler = HandlerCall.isHandling();
         Publication publication = stepper.take(now -> publications.offer(topic, body, options, isInHandler, now));
         if (publication.isDeferred) {

@@ -29,7 +29,7 @@ record PendingMessage(
     /** Returns a copy with the id that the message has in the outbox. */
     PendingMessage withId(MessageId id) {
         Row current = Objects.requireNonNull(row);
-        Row claimed = new Row(current.key(), current.owner(), id, topic, payload);
+        Row claimed = new Row(current.key(), current.owner(), id, topic, payload, current.headers());
         return new PendingMessage(topic, Envelope.durable(id, payload), options, stage, claimed);
     }
 

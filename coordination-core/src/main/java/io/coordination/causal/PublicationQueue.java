@@ -3,6 +3,7 @@ package io.coordination.causal;
 import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.channel.Body;
 import io.coordination.time.Alarm;
+import io.coordination.work.internal.Headers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -48,7 +49,7 @@ final class PublicationQueue {
     Publication offer(String topic, Body payload, PublishOptions options, boolean isInHandler, long now) {
         Publication publication = new Publication(
                 topic, payload, options, now + options.waitAtMost().toNanos());
-        int bytes = payload.length();
+        int bytes = publication.bytes();
         boolean mayWait = !options.waitAtMost().isZero();
         if (isClosed) {
             publication.refuse(Reason.CLOSED);
@@ -81,13 +82,12 @@ final class PublicationQueue {
             return List.of();
         }
         List<Publication> published = new ArrayList<>();
-        while (!waiting.isEmpty()
-                && broadcast.canPublish(waiting.element().payload.length(), now)) {
+        while (!waiting.isEmpty() && broadcast.canPublish(waiting.element().bytes(), now)) {
             Publication publication = waiting.remove();
             publish(publication, now);
             if (publication.isDeferred) {
                 deferredCount--;
-                deferredBytes -= publication.payload.length();
+                deferredBytes -= publication.bytes();
                 published.add(publication);
             }
         }
@@ -108,7 +108,7 @@ final class PublicationQueue {
 
     private void publish(Publication publication, long now) {
         Guarantee guarantee = publication.options.guarantee();
-        MessageId id = broadcast.publish(publication.topic, publication.payload, guarantee, now);
+        MessageId id = broadcast.publish(publication.topic, publication.payload, publication.headers(), guarantee, now);
         publication.isConfirmed = broadcast.processes.isSatisfied(guarantee, id.number());
         publication.markPublished(id);
         if (!publication.options.confirmWithin().isZero()) {
@@ -235,6 +235,14 @@ final class PublicationQueue {
             this.payload = payload;
             this.options = options;
             this.deadline = deadline;
+        }
+
+        private Headers headers() {
+            return Headers.of(options.headers());
+        }
+
+        private int bytes() {
+            return payload.length() + headers().bytes();
         }
 
         /** Call only after the message has been published. */

@@ -1,5 +1,6 @@
 package io.coordination.causal;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt 1 for the first call of the handler, incremented after each failure
  * @param toPrevious {@link ClockOrder#AFTER} if this message happened after the subscriber's previous message,
  *     {@link ClockOrder#CONCURRENT} if not, or null for the first message
+ * @param headers the headers that the publisher has set, with those of its trace and its context
  */
 public record ReceivedMessage<T>(
         String topic,
@@ -18,7 +20,14 @@ public record ReceivedMessage<T>(
         MessageId id,
         VectorClock clock,
         int attempt,
-        @Nullable ClockOrder toPrevious) {
+        @Nullable ClockOrder toPrevious,
+        Map<String, String> headers) {
+
+    /** Creates a message without headers. */
+    public ReceivedMessage(
+            String topic, T payload, MessageId id, VectorClock clock, int attempt, @Nullable ClockOrder toPrevious) {
+        this(topic, payload, id, clock, attempt, toPrevious, Map.of());
+    }
 
     /**
      * Compares this message with another message delivered to this process. If the sender of the earlier message has

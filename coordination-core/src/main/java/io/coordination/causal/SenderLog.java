@@ -129,7 +129,7 @@ final class SenderLog {
 
     void add(Published message) {
         messages.add(message);
-        int size = message.payload().length();
+        int size = message.bytes();
         retainedBytes += size;
         unhandledBytes += size;
         advanceKnown(message.id().number());
@@ -161,7 +161,7 @@ final class SenderLog {
         while (handled < number) {
             Published message = messages.get(++handled);
             if (message != null) {
-                unhandledBytes -= message.payload().length();
+                unhandledBytes -= message.bytes();
             }
         }
     }
@@ -201,7 +201,7 @@ final class SenderLog {
     private void drop(List<Published> dropped) {
         for (Published message : dropped) {
             if (message.id().number() > handled) {
-                unhandledBytes -= message.payload().length();
+                unhandledBytes -= message.bytes();
             }
             remove(message.id().number());
         }
@@ -210,7 +210,7 @@ final class SenderLog {
     private void remove(long number) {
         Published message = messages.remove(number);
         if (message != null) {
-            retainedBytes -= message.payload().length();
+            retainedBytes -= message.bytes();
         }
     }
 

@@ -2,7 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
-import io.coordination.channel.Body;
+import io.coordination.causal.internal.PayloadReader;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Alarm;
 import java.util.ArrayDeque;
@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +50,11 @@ final class SubscriberQueue {
     /** For each process, the number of its last message that is included in the state transferred to the subscriber. */
     Map<ProcessId, Long> lastTransferredNumbers = Map.of();
 
-    /** Matches payloads that are meant for other subscribers of the topic. */
-    volatile Predicate<Body> foreignPayloadFilter = payload -> false;
+    /** Replaced whenever the topic gains or loses a subscriber. */
+    volatile PayloadReader reader;
+
+    /** Removes the subscriber's type from those that this instance declares. */
+    Runnable withdrawType = () -> {};
 
     private final HandlerCall handlerCall;
     private final Deque<QueueEntry> waiting = new ArrayDeque<>();
@@ -69,6 +71,7 @@ final class SubscriberQueue {
     SubscriberQueue(Subscriber<?> subscriber, HandlerCall handlerCall) {
         this.subscriber = subscriber;
         this.handlerCall = handlerCall;
+        this.reader = handlerCall.createReader(subscriber, List.of());
     }
 
     /** Queues a message. Returns false if it is already included in the state transferred to the subscriber. */
@@ -346,7 +349,7 @@ final class SubscriberQueue {
                     Delivery delivery = deliveries.get(next);
                     hasFailed = !handlerCall.call(
                             subscriber,
-                            foreignPayloadFilter,
+                            reader,
                             delivery.message,
                             delivery.failures + 1,
                             delivery.orderToPrevious,

@@ -58,23 +58,24 @@ final class SubscriberQueues {
                     "A subscriber named \"" + subscriber.name() + "\" already exists. Choose a different name.");
         }
         byTopic.computeIfAbsent(subscriber.topic(), topic -> new ArrayList<>()).add(queue);
-        updatePayloadFilters(subscriber.topic());
+        queue.withdrawType = handlerCall.payloads().messaging().declare(subscriber.topic(), subscriber.type());
+        updateReaders(subscriber.topic());
         return queue;
     }
 
-    private void updatePayloadFilters(String topic) {
+    private void updateReaders(String topic) {
         List<SubscriberQueue> queues = byTopic.getOrDefault(topic, List.of());
         List<Type> types =
                 queues.stream().map(queue -> queue.subscriber.type()).distinct().toList();
-        queues.forEach(queue -> queue.foreignPayloadFilter =
-                handlerCall.payloads().codec().otherTypesFilter(queue.subscriber.type(), types));
+        queues.forEach(queue -> queue.reader = handlerCall.createReader(queue.subscriber, types));
     }
 
     /** Removes a subscriber. Its pending messages count as handled. */
     void remove(SubscriberQueue queue, long now) {
         if (byName.remove(queue.subscriber.name(), queue)) {
             byTopic.getOrDefault(queue.subscriber.topic(), new ArrayList<>()).remove(queue);
-            updatePayloadFilters(queue.subscriber.topic());
+            queue.withdrawType.run();
+            updateReaders(queue.subscriber.topic());
             onHandled.accept(queue.unsubscribe(), now);
         }
     }

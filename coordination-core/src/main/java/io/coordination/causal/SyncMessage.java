@@ -2,6 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
+import io.coordination.work.internal.Headers;
 import java.util.List;
 import java.util.Map;
 
@@ -32,8 +33,28 @@ sealed interface SyncMessage {
      *     message
      * @param guarantee the confirmation that the sender waits for
      */
-    record Published(MessageId id, List<MessageId> dependencies, String topic, Body payload, Guarantee guarantee)
-            implements SyncMessage {}
+    record Published(
+            MessageId id,
+            List<MessageId> dependencies,
+            String topic,
+            Body payload,
+            Guarantee guarantee,
+            Headers headers)
+            implements SyncMessage {
+
+        Published(MessageId id, List<MessageId> dependencies, String topic, Body payload, Guarantee guarantee) {
+            this(id, dependencies, topic, payload, guarantee, Headers.NONE);
+        }
+
+        /** Returns the size that counts towards the limits on memory. */
+        int bytes() {
+            return payload.length() + headers.bytes();
+        }
+
+        Published withHeaders(Headers value) {
+            return new Published(id, dependencies, topic, payload, guarantee, value);
+        }
+    }
 
     /**
      * A periodic summary of how far a process has processed the messages of all processes.

@@ -14,6 +14,7 @@ import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
+import io.coordination.work.internal.Headers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,13 +46,15 @@ final class SyncReader extends WireReader {
 
     static SyncMessage read(ProcessId from, Body body) throws MalformedMessageException {
         SyncReader reader = new SyncReader(from, body);
-        SyncMessage message = switch (reader.choice(SyncWriter.CUT_PART)) {
+        SyncMessage message = switch (reader.choice(SyncWriter.PUBLISHED_WITH_HEADERS)) {
             case SyncWriter.PUBLISHED -> reader.readPublished();
             case SyncWriter.DIGEST -> reader.readDigest();
             case SyncWriter.RESEND_REQUEST -> reader.readResendRequest();
             case SyncWriter.FORGOTTEN -> new Forgotten(reader.readProcess(), reader.readMessageNumber());
             case SyncWriter.CUT_REQUEST -> reader.readCutRequest();
-            default -> reader.readCutPart();
+            case SyncWriter.CUT_PART -> reader.readCutPart();
+            case SyncWriter.PUBLISHED_WITH_HEADERS -> reader.readPublished().withHeaders(Headers.readFrom(reader));
+            default -> throw reader.malformed("its kind is unknown");
         };
         reader.end();
         return message;

@@ -27,6 +27,9 @@ final class SyncWriter extends WireWriter {
     static final int CUT_REQUEST = 4;
     static final int CUT_PART = 5;
 
+    /** The kinds 6 and 7 belong to {@link StopNotice}. */
+    static final int PUBLISHED_WITH_HEADERS = 8;
+
     // Whether an encoded process is the sender of the message or another process
     static final int SENDER = 0;
     static final int OTHER = 1;
@@ -47,8 +50,7 @@ final class SyncWriter extends WireWriter {
     }
 
     static Body write(ProcessId self, SyncMessage message) {
-        int payloadLength =
-                message instanceof Published published ? published.payload().length() : 0;
+        int payloadLength = message instanceof Published published ? published.bytes() : 0;
         SyncWriter writer = new SyncWriter(self, Body.LONGEST, TYPICAL_OVERHEAD_BYTES + payloadLength);
         if (message instanceof Published published) {
             writer.writePublished(published);
@@ -88,7 +90,7 @@ final class SyncWriter extends WireWriter {
     }
 
     private void writePublished(Published message) {
-        octet(PUBLISHED);
+        octet(message.headers().isEmpty() ? PUBLISHED : PUBLISHED_WITH_HEADERS);
         writeMessageId(message.id().sender(), message.id().number());
         number(message.dependencies().size(), SyncMessage.MAX_PROCESSES);
         for (MessageId dependency : message.dependencies()) {
@@ -97,6 +99,9 @@ final class SyncWriter extends WireWriter {
         text(message.topic(), Topics.MAX_LENGTH);
         octet(GUARANTEES.indexOf(message.guarantee()));
         bytes(message.payload());
+        if (!message.headers().isEmpty()) {
+            message.headers().writeTo(this);
+        }
     }
 
     private void writeDigest(Digest message) {

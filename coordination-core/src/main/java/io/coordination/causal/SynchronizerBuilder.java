@@ -1,7 +1,9 @@
 package io.coordination.causal;
 
+import io.coordination.Internal;
 import io.coordination.ProcessId;
 import io.coordination.Transactions;
+import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.Observers;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,10 @@ public final class SynchronizerBuilder {
     Map<String, Publishing> topics = Map.of();
     UnaryOperator<String> topicKeyResolver = UnaryOperator.identity();
     Transactions transactions = Transactions.NONE;
+    Messaging messaging = Messaging.lenient();
+
+    @Nullable
+    BiPredicate<String, PublishOptions> isDurable;
 
     @Nullable
     Outbox outbox;
@@ -157,13 +164,36 @@ public final class SynchronizerBuilder {
         return this;
     }
 
+    /**
+     * Sets the rules for types, and the context that travels with messages.
+     *
+     * @hidden
+     */
+    @Internal
+    public SynchronizerBuilder messaging(Messaging value) {
+        messaging = value;
+        return this;
+    }
+
+    /**
+     * Sets a test for topics that become durable while the application runs. It is called for each message, and must
+     * return false unless there is an {@link #outbox}.
+     *
+     * @hidden
+     */
+    @Internal
+    public SynchronizerBuilder durableIf(BiPredicate<String, PublishOptions> value) {
+        isDurable = value;
+        return this;
+    }
+
     /** {@return an unstarted synchronizer} */
     public CrossInstanceSynchronizer build() {
         PeerSynchronizer synchronizer = new PeerSynchronizer(this);
         if (keptDeadLetters != null) {
             keptDeadLetters.attach(synchronizer);
         }
-        return topics.isEmpty() ? synchronizer : new TransactionalSynchronizer(synchronizer, this);
+        return topics.isEmpty() && isDurable == null ? synchronizer : new TransactionalSynchronizer(synchronizer, this);
     }
 
     Observers<MessageObserver> allObservers() {

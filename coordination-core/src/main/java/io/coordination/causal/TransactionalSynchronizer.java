@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     private final CrossInstanceSynchronizer target;
     private final Map<String, Publishing> publishingByTopic;
     private final UnaryOperator<String> topicKeyResolver;
+    private final BiPredicate<String, PublishOptions> isDurable;
     private final Transactions transactions;
     private final PayloadSerializer payloadSerializer;
     private final CommittedMessages committedMessages;
@@ -30,17 +32,20 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     private final @Nullable AbandonedMessages abandonedMessages;
     private final Duration shutdownTimeout;
     private final Executor workers = Workers.onDemand("coordination-end");
+    private volatile boolean isStarted;
 
     TransactionalSynchronizer(PeerSynchronizer target, SynchronizerBuilder builder) {
         this.target = target;
         publishingByTopic = builder.topics;
         topicKeyResolver = builder.topicKeyResolver;
+        isDurable = Objects.requireNonNullElse(builder.isDurable, (topic, options) -> false);
         transactions = builder.transactions;
         RefusalFactory refusalFactory = new RefusalFactory(builder.allObservers());
-        payloadSerializer = new PayloadSerializer(builder.codec, refusalFactory);
+        payloadSerializer = new PayloadSerializer(builder.codec, refusalFactory, builder.messaging);
         long maxUnhandledBytes = builder.settings.unhandledBytes();
         committedMessages = new CommittedMessages(target, refusalFactory, maxUnhandledBytes);
-        if (publishingByTopic.containsValue(Publishing.DURABLE)) {
+        if (publishingByTopic.containsValue(Publishing.DURABLE)
+                || (builder.isDurable != null && builder.outbox != null)) {
             Outbox outbox = Objects.requireNonNull(
                     builder.outbox, "Durable messages require an outbox: call SynchronizerBuilder.outbox");
             Scheduler scheduler =
@@ -65,22 +70,23 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        Publishing publishing = payload instanceof Body ? null : publishingByTopic.get(topicKeyResolver.apply(topic));
-        if (publishing == null) {
+        if (payload instanceof Body || topic == null) {
             return target.publish(topic, payload, options);
         }
-        boolean isDurable = publishing == Publishing.DURABLE;
-        int maxPayloadSize = isDurable ? Envelope.MAX_PAYLOAD_BYTES : MessageSettings.LARGEST_PAYLOAD;
         // Serialize before the commit, because the caller may modify the payload later and should see a serialization
         // failure immediately
-        PendingMessage message =
-                new PendingMessage(topic, payloadSerializer.write(topic, payload, maxPayloadSize), options);
-        return isDurable && durableMessages != null
-                ? publishDurably(durableMessages, message)
-                : publishAfterCommit(message);
+        Publishing publishing = publishingByTopic.get(topicKeyResolver.apply(topic));
+        if (publishing == Publishing.DURABLE || isDurable.test(topic, options)) {
+            return payloadSerializer.publish(topic, payload, options, Envelope.MAX_PAYLOAD_BYTES, this::publishDurably);
+        }
+        return publishing == null
+                ? target.publish(topic, payload, options)
+                : payloadSerializer.publish(
+                        topic, payload, options, MessageSettings.LARGEST_PAYLOAD, this::publishAfterCommit);
     }
 
-    private CompletionStage<MessageId> publishAfterCommit(PendingMessage message) {
+    private CompletionStage<MessageId> publishAfterCommit(String topic, Body payload, PublishOptions options) {
+        PendingMessage message = new PendingMessage(topic, payload, options);
         Runnable unregister =
                 transactions.afterCompletion(isCommitted -> committedMessages.onTransactionEnded(message, isCommitted));
         if (unregister != null) {
@@ -101,7 +107,13 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         return message.stage();
     }
 
-    private CompletionStage<MessageId> publishDurably(DurableMessages sender, PendingMessage message) {
+    private CompletionStage<MessageId> publishDurably(String topic, Body payload, PublishOptions options) {
+        DurableMessages sender = Objects.requireNonNull(durableMessages);
+        if (isStarted) {
+            // The first durable topic may have become known only after the start
+            Objects.requireNonNull(abandonedMessages).start();
+        }
+        PendingMessage message = new PendingMessage(topic, payload, options);
         PendingMessage written = sender.write(message);
         if (transactions.afterCompletion(isCommitted -> sender.onTransactionEnded(written, isCommitted)) != null) {
             message.stage().bindToCurrentTransaction();
@@ -123,7 +135,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public void start() {
         target.start();
-        if (abandonedMessages != null) {
+        isStarted = true;
+        if (abandonedMessages != null && publishingByTopic.containsValue(Publishing.DURABLE)) {
             abandonedMessages.start();
         }
     }

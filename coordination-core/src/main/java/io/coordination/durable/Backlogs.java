@@ -158,6 +158,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
         }
         Retention.requireStopped(snapshot, listener);
         store.deliveries().clear(new ListenerName(topic, listener), Long.MAX_VALUE);
+        store.types().remove(topic, listener);
         return !store.cursors()
                 .change(topic, progress -> Retention.retire(progress, listener))
                 .delete()
@@ -192,7 +193,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
                         letter.message(),
                         letter.payload(),
                         letter.attempts(),
-                        causeOf(letter)))
+                        causeOf(letter),
+                        letter.headers()))
                 .toList();
     }
 
@@ -238,7 +240,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
                 letter.payload(),
                 letter.attempts(),
                 "Redelivered by the application",
-                Instant.EPOCH.plus(topics.context.time().micros(), ChronoUnit.MICROS));
+                Instant.EPOCH.plus(topics.context.time().micros(), ChronoUnit.MICROS),
+                letter.headers());
         store.deadLetters().put(stored);
         return stored;
     }

@@ -8,6 +8,7 @@ import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
+import io.coordination.work.internal.Headers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
@@ -58,7 +59,10 @@ final class BroadcastImporter implements MessageHandler<Envelope> {
         if (isInLog || envelope.request() != null || !topics.hasTables()) {
             return;
         }
-        if (topics.context.store().log().accept(message.topic(), sender, id, envelope.payload())) {
+        if (topics.context
+                .store()
+                .log()
+                .accept(message.topic(), sender, id, envelope.payload(), Headers.of(message.headers()))) {
             topics.onCommit(message.topic());
         } else {
             if (logWritingSenders.size() == MAX_LOG_WRITING_SENDERS) {

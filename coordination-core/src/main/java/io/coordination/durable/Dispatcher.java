@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -45,6 +46,9 @@ final class Dispatcher {
     private static final long PREFETCH_WINDOW_NANOS = Duration.ofMillis(100).toNanos();
 
     private static final long RETRY_AFTER_NANOS = Duration.ofMillis(250).toNanos();
+    /** How long after its pause a message that this instance cannot read is due for the other instances alone. */
+    private static final long HEAD_START_NANOS = Duration.ofSeconds(2).toNanos();
+
     private static final int MAX_PREFETCH = 128;
     private static final int MIN_PAGE_SIZE = 8;
     private static final int MAX_PAGE_SIZE = 256;
@@ -67,6 +71,9 @@ final class Dispatcher {
     private final Deque<ClaimedKey> waiting = new ArrayDeque<>();
     private final Map<String, ClaimedKey> running = new LinkedHashMap<>();
     private final List<Release> releases = new ArrayList<>();
+
+    /** The time until which this instance does not claim each of these keys. */
+    private final Map<String, Long> keysLeftToOthers = new HashMap<>();
 
     private @Nullable Poll pollInFlight;
     private long polledAt;
@@ -132,6 +139,16 @@ final class Dispatcher {
         finishedInWindow++;
     }
 
+    /**
+     * Ends a call whose message this instance cannot read. That is not an attempt. Other instances find the key by
+     * polling, so this instance does not compete for it at first.
+     */
+    void onUnreadable(Call call, Duration pause, long now) {
+        ClaimedKey claimedKey = Objects.requireNonNull(running.remove(call.key()));
+        keysLeftToOthers.put(claimedKey.key, now + pause.toNanos() + HEAD_START_NANOS);
+        release(new Release(claimedKey.key, call.entry().position(), claimedKey.attempts, pause), now);
+    }
+
     private void release(Release release, long now) {
         releases.add(release);
         releaseDeadline = Math.min(releaseDeadline, isStopped ? now : now + PREFETCH_WINDOW_NANOS);
@@ -150,6 +167,8 @@ final class Dispatcher {
         }
         Set<String> heldKeys = new HashSet<>(running.keySet());
         waiting.forEach(claimed -> heldKeys.add(claimed.key));
+        keysLeftToOthers.values().removeIf(until -> until <= now);
+        heldKeys.addAll(keysLeftToOthers.keySet());
         List<String> keysToRenew = running.values().stream()
                 .filter(claimed -> claimed.renewAt <= now)
                 .map(claimed -> claimed.key)

@@ -5,6 +5,7 @@ import io.coordination.ProcessId;
 import io.coordination.causal.DeadLetters;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.internal.Messaging;
 import io.coordination.runtime.Observers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
  * @param handlerExecutor the executor that runs the listeners
  * @param instanceTimeout how long messages that other instances have handled are retained for an unresponsive instance
  * @param retention how long messages are retained on a topic without listeners
+ * @param unreadableTimeout how long a message that this instance cannot read is left for other instances
  * @hidden
  */
 @Internal
@@ -35,4 +37,36 @@ public record DurableContext(
         TimeSource time,
         Scheduler scheduler,
         Duration instanceTimeout,
-        Duration retention) {}
+        Duration retention,
+        Duration unreadableTimeout,
+        Messaging messaging) {
+
+    /** Creates a context that only warns about types, and leaves unreadable messages for 15 minutes. */
+    public DurableContext(
+            ProcessId self,
+            PayloadCodec codec,
+            DurableStore store,
+            Supplier<Optional<String>> tableProblem,
+            Observers<MessageObserver> observers,
+            DeadLetters deadLetters,
+            Executor handlerExecutor,
+            TimeSource time,
+            Scheduler scheduler,
+            Duration instanceTimeout,
+            Duration retention) {
+        this(
+                self,
+                codec,
+                store,
+                tableProblem,
+                observers,
+                deadLetters,
+                handlerExecutor,
+                time,
+                scheduler,
+                instanceTimeout,
+                retention,
+                Duration.ofMinutes(15),
+                Messaging.lenient());
+    }
+}

@@ -30,6 +30,8 @@ final class DurableTopic {
     final String name;
     final List<LogListener> listeners = new CopyOnWriteArrayList<>();
 
+    final RegisteredTypes types;
+
     private final DurableContext context;
     private final DurableStore store;
     private final String nodeId;
@@ -46,6 +48,7 @@ final class DurableTopic {
         this.store = context.store();
         this.nodeId = context.self().nodeId();
         this.links = links;
+        this.types = new RegisteredTypes(name, context);
         sequenceTask = new SerialTask(
                 "The topic \"" + name + "\"", this::assignPositions, executor, context.time(), context.scheduler());
         deleteTask = new SerialTask(
@@ -89,6 +92,9 @@ final class DurableTopic {
         List<Registration> registrations = currentListeners.stream()
                 .map(listener -> new Registration(listener.invoker().name.name(), listener instanceof SharedListener))
                 .toList();
+        types.add(currentListeners.stream()
+                .map(listener -> listener.invoker().subscriber)
+                .toList());
         AtomicReference<Cursor> head = new AtomicReference<>();
         List<Cursor> storedCursors = store.cursors()
                 .change(name, progress -> {
@@ -125,6 +131,7 @@ final class DurableTopic {
         if (progress.hasUnsequenced()) {
             onCommit();
         }
+        listeners.forEach(listener -> listener.invoker().unreadable.onHead(progress.head()));
         listeners.forEach(listener -> listener.check(progress));
         deleteUpTo = Math.max(progress.start(), advanceStart(progress, instanceTimeout));
         if (progress.first() <= deleteUpTo) {

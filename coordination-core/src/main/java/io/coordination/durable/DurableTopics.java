@@ -36,6 +36,14 @@ public final class DurableTopics {
         this.outbox = new LoggedOutbox(outbox, topics);
     }
 
+    /**
+     * Adds a topic that has become durable since the start. Its messages are written to the log, but the subscribers
+     * that this instance already has stay on the broadcast. Idempotent, and does not block.
+     */
+    public void add(String topic) {
+        topics.add(topic);
+    }
+
     /** {@return the outbox for the synchronizer} */
     public Outbox outbox() {
         return outbox;

@@ -165,24 +165,37 @@ final class InstanceListener<T> implements LogListener {
 
     private boolean accepts(LogEntry entry) {
         String node = entry.redelivery() == null ? "" : entry.redelivery().node();
-        return invoker.accepts(entry)
+        return !invoker.isForAnotherListener(entry)
                 && (node.isEmpty() || node.equals(context.self().nodeId()));
     }
 
-    /** Returns whether the message was handled or stored as a dead letter. */
+    /** Returns whether the message was handled, skipped, or stored as a dead letter. */
     private boolean handle(LogEntry entry, StartPoint currentStartPoint) {
         int attempt = failedAttempts + 1;
         VectorClock nextClock = computeNextClock(entry.id());
+        invoker.refreshTypesFor(entry);
         ReceivedMessage<T> message;
         try {
             message = invoker.read(entry, nextClock, attempt, clock.sum() == 0 ? null : ClockOrder.AFTER);
         } catch (Throwable unreadable) {
-            return moveToDeadLetters(entry, 0, unreadable);
+            Duration pause = invoker.pauseAfterUnreadable(entry, unreadable);
+            if (pause == null) {
+                return moveToDeadLetters(entry, 0, unreadable);
+            }
+            retryAt = context.time().nanos() + pause.toNanos();
+            return false;
+        }
+        if (message == null) {
+            invoker.deleteRedeliveredDeadLetter(entry);
+            return true;
         }
         long startNanos = context.time().nanos();
         isHandling = true;
         try {
-            call(message, entry, currentStartPoint);
+            ReceivedMessage<T> received = message;
+            if (!invoker.callInContext(received, () -> callUnlessDuplicate(received, entry, currentStartPoint))) {
+                context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
+            }
         } catch (Throwable failure) {
             // If the dead letter cannot be stored, the last attempt is repeated after the backoff
             retryAt = context.time().nanos()
@@ -207,21 +220,20 @@ final class InstanceListener<T> implements LogListener {
         return (isFull ? VectorClock.empty() : clock).with(sender, Math.max(clock.get(sender), id.number()));
     }
 
-    private void call(ReceivedMessage<T> message, LogEntry entry, StartPoint currentStartPoint) throws Exception {
+    private boolean callUnlessDuplicate(ReceivedMessage<T> message, LogEntry entry, StartPoint currentStartPoint)
+            throws Exception {
         Inbox inbox = invoker.subscriber.options().inbox();
         if (inbox == null) {
             invoker.call(message);
-            return;
+            return true;
         }
         // This instance may already have recorded a message from release 0.2 in its inbox, under the message's own id
         boolean hasOwnId = entry.redelivery() == null && Envelope.isDurable(entry.id());
         MessageId id = hasOwnId ? entry.id() : new MessageId(currentStartPoint.sender(), entry.position());
-        if (!inbox.handleOnce(
+        return inbox.handleOnce(
                 invoker.name.name(),
                 id,
-                new HandlerInvocation(invoker.subscriber.handler(), () -> invoker.call(message)))) {
-            context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
-        }
+                new HandlerInvocation(invoker.subscriber.handler(), () -> invoker.call(message)));
     }
 
     private boolean moveToDeadLetters(LogEntry entry, int attempts, Throwable cause) {

@@ -25,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyAssignment {
 
+    /**
+     * Returned in place of the key of a message if that key is not known yet. Any later message may have the same key,
+     * so the poll assigns none of them.
+     */
+    static final String UNKNOWN_KEY = "?";
+
     private static final long LEASE_MICROS = toMicros(Poll.LEASE);
 
     /** A poll returns about this many stored messages, but at least one per key. */
@@ -53,7 +59,7 @@ final class KeyAssignment {
     /**
      * Executes the poll within the given transaction.
      *
-     * @param keyExtractor returns the storage key of a message, or null if the message is not for this listener
+     * @param keyExtractor returns the storage key of a message, {@link #UNKNOWN_KEY}, or null if the message is not for this listener
      */
     static Poll.Result execute(
             Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
@@ -71,8 +77,15 @@ final class KeyAssignment {
         List<LogEntry> page = dueRows.size() < poll.maxKeys() ? snapshot.messages() : List.of();
         Map<Long, String> deliveries = new LinkedHashMap<>();
         Map<String, List<LogEntry>> messagesByKey = new LinkedHashMap<>();
+        long cursor = 0;
+        boolean isBlocked = false;
         for (LogEntry entry : page) {
             String key = keyExtractor.apply(entry);
+            isBlocked = UNKNOWN_KEY.equals(key);
+            if (isBlocked) {
+                break;
+            }
+            cursor = entry.position();
             if (key != null) {
                 deliveries.put(entry.position(), key);
                 messagesByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(entry);
@@ -91,9 +104,9 @@ final class KeyAssignment {
                 .removeIf(key ->
                         rows.containsKey(key) || (stored.existing().contains(key) && !deletedKeys.contains(key)));
         addKeys(messagesByKey, claims);
-        long cursor = page.isEmpty() ? 0 : page.get(page.size() - 1).position();
+
         transaction.write(cursor, deliveries, List.copyOf(changedRows.values()), List.copyOf(deletedKeys));
-        boolean isPageFull = !page.isEmpty() && page.size() == poll.pageSize();
+        boolean isPageFull = !isBlocked && !page.isEmpty() && page.size() == poll.pageSize();
         boolean hasMore = isPageFull || page.size() < snapshot.messages().size() || poll.pageSize() == 0;
         return new Poll.Result(
                 claims, hasMore ? Duration.ZERO : timeUntilNextPoll(), isPageFull && claims.size() < poll.maxKeys());

@@ -5,11 +5,14 @@ import io.coordination.causal.DeadLetter;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.VectorClock;
-import io.coordination.channel.Body;
+import io.coordination.causal.internal.PayloadReader;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.RunningListener;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Scheduler.Scheduled;
+import io.coordination.work.internal.Headers;
+import io.coordination.work.internal.IncompatibleValueException;
+import io.coordination.work.internal.WorkContext;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,7 +21,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +34,19 @@ final class ListenerInvoker<T> {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
     private static final int MAX_ERROR_LENGTH = 2_000;
+    private static final long WARNING_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
 
     final Subscriber<T> subscriber;
     final ListenerName name;
     final DurableContext context;
 
-    private final Predicate<Body> foreignPayloadFilter;
+    final UnreadableMessages unreadable;
+
+    private final PayloadReader reader;
+    private final RegisteredTypes registeredTypes;
     private final BiConsumer<String, Throwable> causeRecorder;
     private final Set<RunningBody> runningHandlers = ConcurrentHashMap.newKeySet();
+    private final AtomicLong nextWarningAt = new AtomicLong(Long.MIN_VALUE);
 
     /**
      * @param topicTypes the payload types of all subscribers of the topic
@@ -45,39 +55,99 @@ final class ListenerInvoker<T> {
     ListenerInvoker(
             Subscriber<T> subscriber,
             List<Type> topicTypes,
+            RegisteredTypes registeredTypes,
             DurableContext context,
             BiConsumer<String, Throwable> causeRecorder) {
         this.subscriber = subscriber;
         this.name = new ListenerName(subscriber.topic(), subscriber.name());
         this.context = context;
         this.causeRecorder = causeRecorder;
-        this.foreignPayloadFilter = context.codec().otherTypesFilter(subscriber.type(), topicTypes);
+        this.reader = new PayloadReader(subscriber, topicTypes, context.codec(), context.messaging());
+        this.registeredTypes = registeredTypes;
+        this.unreadable = new UnreadableMessages(context.unreadableTimeout());
     }
 
-    /**
-     * Returns whether the entry is meant for this listener. It is not if it redelivers another listener's dead letter,
-     * or if its payload type belongs to another listener.
-     */
-    boolean accepts(LogEntry entry) {
-        if (entry.redelivery() != null) {
-            return entry.redelivery().listener().equals(name.name());
+    /** Whether the entry redelivers the dead letter of another listener. */
+    boolean isForAnotherListener(LogEntry entry) {
+        return entry.redelivery() != null && !entry.redelivery().listener().equals(name.name());
+    }
+
+    /** Whether {@link #refreshTypesFor} must be called before the entry is read. */
+    boolean needsTypesFor(LogEntry entry) {
+        return reader.hasOtherName(entry.headers()) && !registeredTypes.isCurrentFor(entry);
+    }
+
+    /** Reads the types that the listeners have registered, if the entry needs them. Blocks. */
+    void refreshTypesFor(LogEntry entry) {
+        if (needsTypesFor(entry)) {
+            registeredTypes.refreshFor(entry);
         }
-        try {
-            return !foreignPayloadFilter.test(entry.payload());
-        } catch (RuntimeException failure) {
-            // Deserialization will fail too, and turn the message into a dead letter
-            return true;
-        }
+    }
+
+    /** Returns the message, or null if its type belongs to another listener. */
+    @Nullable
+    ReceivedMessage<T> read(LogEntry entry, VectorClock clock, int attempt, @Nullable ClockOrder orderToPrevious)
+            throws Exception {
+        Object payload = reader.read(entry.payload(), entry.headers(), registeredTypes.typesByListener());
+        return payload == null ? null : toMessage(entry, payload, clock, attempt, orderToPrevious);
+    }
+
+    /** Returns the message with null or zero in place of the parts of its payload that cannot be read. */
+    ReceivedMessage<T> readPartially(LogEntry entry, VectorClock clock) throws Exception {
+        return toMessage(entry, reader.readPartially(entry.payload()), clock, 1, null);
     }
 
     @SuppressWarnings("unchecked") // The codec returns the type that the subscriber declared
-    ReceivedMessage<T> read(LogEntry entry, VectorClock clock, int attempt, @Nullable ClockOrder orderToPrevious)
-            throws Exception {
-        Body body = entry.payload();
-        Object payload = subscriber.type() == Body.class
-                ? body
-                : context.codec().read(body.array(), body.offset(), body.length(), subscriber.type());
-        return new ReceivedMessage<>(name.topic(), (T) payload, entry.id(), clock, attempt, orderToPrevious);
+    private ReceivedMessage<T> toMessage(
+            LogEntry entry, Object payload, VectorClock clock, int attempt, @Nullable ClockOrder orderToPrevious) {
+        return new ReceivedMessage<>(
+                name.topic(),
+                (T) payload,
+                entry.id(),
+                clock,
+                attempt,
+                orderToPrevious,
+                entry.headers().withoutOwn());
+    }
+
+    /**
+     * Reports that a message could not be read. Returns the time for which this instance leaves it to others, or null
+     * if it must become a dead letter.
+     */
+    @Nullable
+    Duration pauseAfterUnreadable(LogEntry entry, Throwable cause) {
+        long now = context.time().nanos();
+        UnreadableMessages.Wait wait =
+                cause instanceof IncompatibleValueException ? unreadable.onFailure(entry.position(), now) : null;
+        if (wait == null) {
+            return null;
+        }
+        long warningAt = nextWarningAt.get();
+        if (now >= warningAt && nextWarningAt.compareAndSet(warningAt, now + WARNING_INTERVAL_NANOS)) {
+            log.warn(
+                    "{} is stuck at {} of topic {}, which this version cannot read. {} The message waits for an instance"
+                            + " that can read it, and becomes a dead letter after {}.",
+                    name.name(),
+                    entry.id(),
+                    name.topic(),
+                    cause.getMessage(),
+                    context.unreadableTimeout());
+        }
+        if (wait.isNew()) {
+            context.observers().tell(observer -> observer.failed(name.name(), entry.id(), 1, Duration.ZERO, cause));
+        }
+        return wait.pause();
+    }
+
+    /** Makes an attempt, including its transaction, in the context of the message. */
+    boolean callInContext(ReceivedMessage<T> message, Callable<Boolean> attempt) throws Exception {
+        return context.messaging()
+                .context()
+                .handle(
+                        new WorkContext.Attempt(name.name(), message.id(), message.attempt()),
+                        name.topic(),
+                        Headers.of(message.headers()),
+                        attempt);
     }
 
     /** Calls the handler, and interrupts it if it times out. */
@@ -153,7 +223,8 @@ final class ListenerInvoker<T> {
                 entry.payload(),
                 attempts,
                 error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH)),
-                Instant.EPOCH.plus(context.time().micros(), ChronoUnit.MICROS));
+                Instant.EPOCH.plus(context.time().micros(), ChronoUnit.MICROS),
+                entry.headers());
         causeRecorder.accept(id, cause);
         if (!store.test(stored)) {
             return false;
@@ -166,7 +237,8 @@ final class ListenerInvoker<T> {
                 name.topic(),
                 attempts == 0 ? "its payload or its key cannot be read" : "its handler failed " + attempts + " times",
                 cause);
-        DeadLetter letter = new DeadLetter(name.name(), name.topic(), entry.id(), entry.payload(), attempts, cause);
+        DeadLetter letter = new DeadLetter(
+                name.name(), name.topic(), entry.id(), entry.payload(), attempts, cause, entry.headers());
         context.observers().tell(observer -> observer.deadLetter(letter));
         try {
             context.deadLetters().take(letter);

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,7 +35,7 @@ final class LocalTopics {
     final LogLinks links;
     final Confirmations confirmations;
     final Executor executor = Workers.onDemand("coordination-durable");
-    final Map<String, DurableTopic> topicsByName = new TreeMap<>();
+    final Map<String, DurableTopic> topicsByName = new ConcurrentSkipListMap<>();
 
     private final SerialTask heartbeatTask;
 
@@ -46,6 +46,7 @@ final class LocalTopics {
 
     private final AtomicBoolean isPaused = new AtomicBoolean();
 
+    private volatile boolean isStarted;
     private volatile long nextAnnounceAt = Long.MIN_VALUE;
 
     /** The time since which this instance's heartbeats have been succeeding. Accessed only by {@link #heartbeat}. */
@@ -65,6 +66,12 @@ final class LocalTopics {
         if (mayHaveTables()) {
             links.registerReceiver(
                     topic -> Optional.ofNullable(topicsByName.get(topic)).ifPresent(DurableTopic::wake));
+        }
+    }
+
+    void add(String topic) {
+        if (topicsByName.putIfAbsent(topic, new DurableTopic(topic, context, links, executor)) == null && isStarted) {
+            heartbeatTask.request();
         }
     }
 
@@ -92,8 +99,12 @@ final class LocalTopics {
 
     /**
      * Returns whether the tables exist. Throws an exception if this is not yet known and the database is unavailable.
+     * An instance without durable topics does not look for them.
      */
     boolean hasTables() {
+        if (topicsByName.isEmpty()) {
+            return false;
+        }
         Boolean known = hasTables;
         if (known == null) {
             Optional<String> problem = context.tableProblem().get();
@@ -128,6 +139,7 @@ final class LocalTopics {
 
     /** Registers the listeners before returning, unless the database is unavailable. */
     void start() {
+        isStarted = true;
         try {
             if (isKnownToHaveTables()) {
                 topicsByName.values().forEach(DurableTopic::register);

@@ -3,6 +3,7 @@ package io.coordination.durable;
 import io.coordination.Internal;
 import io.coordination.causal.MessageId;
 import io.coordination.channel.Body;
+import io.coordination.work.internal.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record LogEntry(
-        long position, MessageId id, Body payload, @Nullable Redelivery redelivery) {
+        long position, MessageId id, Body payload, @Nullable Redelivery redelivery, Headers headers) {
+
+    /** Creates an entry without headers. */
+    public LogEntry(long position, MessageId id, Body payload, @Nullable Redelivery redelivery) {
+        this(position, id, payload, redelivery, Headers.NONE);
+    }
 
     /**
      * Marks an entry as the redelivery of a dead letter to the listener that failed to handle it.

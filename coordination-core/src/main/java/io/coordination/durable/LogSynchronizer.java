@@ -95,12 +95,17 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         if (!readsLog) {
             return broadcast.subscribe(subscriber);
         }
+        Runnable withdrawType = topics.context.messaging().declare(subscriber.topic(), subscriber.type());
         subscribers.put(name, subscriber);
-        return () -> unsubscribe(subscriber);
+        return () -> {
+            if (subscribers.remove(name, subscriber)) {
+                withdrawType.run();
+                unsubscribe(subscriber);
+            }
+        };
     }
 
     private void unsubscribe(Subscriber<?> subscriber) {
-        subscribers.remove(subscriber.name(), subscriber);
         for (DurableTopic topic : topics.topicsByName.values()) {
             List<LogListener> removed = topic.listeners.stream()
                     .filter(listener -> listener.invoker().subscriber.equals(subscriber))
@@ -123,16 +128,16 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
                     .toList();
             List<Type> types =
                     topicSubscribers.stream().map(Subscriber::type).distinct().toList();
-            topicSubscribers.forEach(subscriber -> topic.listeners.add(createListener(subscriber, types)));
+            topicSubscribers.forEach(subscriber -> topic.listeners.add(createListener(subscriber, types, topic)));
             Subscription unused = broadcast.subscribe(BroadcastImporter.subscriber(topic.name, topics));
         }
         topics.start();
         broadcast.start();
     }
 
-    private <T> LogListener createListener(Subscriber<T> subscriber, List<Type> topicTypes) {
+    private <T> LogListener createListener(Subscriber<T> subscriber, List<Type> topicTypes, DurableTopic topic) {
         ListenerInvoker<T> invoker =
-                new ListenerInvoker<>(subscriber, topicTypes, topics.context, backlogs::recordCause);
+                new ListenerInvoker<>(subscriber, topicTypes, topic.types, topics.context, backlogs::recordCause);
         if (subscriber.handler() instanceof OncePerApplication<T> handler) {
             return new SharedListener<>(invoker, handler, topics.executor);
         }

@@ -5,6 +5,7 @@ import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
 import io.coordination.durable.TopicLog.AddedMessage;
+import io.coordination.work.internal.Headers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +30,15 @@ final class LoggedOutbox implements Outbox {
 
     @Override
     public Row add(ProcessId owner, String topic, Body payload) {
+        return add(owner, topic, payload, Headers.NONE);
+    }
+
+    @Override
+    public Row add(ProcessId owner, String topic, Body payload, Map<String, String> headers) {
         if (!topics.hasTables()) {
-            return outbox.add(owner, topic, payload);
+            return outbox.add(owner, topic, payload, headers);
         }
-        AddedMessage message = log.add(owner, topic, payload, () -> topics.onCommit(topic));
+        AddedMessage message = log.add(owner, topic, payload, Headers.of(headers), () -> topics.onCommit(topic));
         lastAdded.set(message);
         return message.row();
     }

@@ -31,4 +31,9 @@ public interface OncePerApplication<T> extends MessageHandler<T> {
      */
     @Nullable
     String key(ReceivedMessage<T> message);
+
+    /** {@return false if {@link #key} returns null for every message} */
+    default boolean hasKeys() {
+        return true;
+    }
 }

@@ -1,6 +1,5 @@
 package io.coordination.durable;
 
-import io.coordination.causal.MessageId;
 import io.coordination.causal.MessageObserver.DropReason;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.ReceivedMessage;
@@ -10,10 +9,14 @@ import io.coordination.durable.Dispatcher.Call;
 import io.coordination.durable.Dispatcher.Outcome;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.Stepper;
+import io.coordination.work.internal.IncompatibleValueException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * that the dispatcher requests.
  */
 final class SharedListener<T> implements LogListener {
+
+    /** Matches a key that contains the value of a field that could not be read. */
+    private static final Pattern DEFAULT_VALUE =
+            Pattern.compile("(?<![\\p{L}\\p{N}-])(0|null|false)(?![\\p{L}\\p{N}])");
 
     private final ListenerInvoker<T> invoker;
     private final OncePerApplication<T> handler;
@@ -36,6 +43,9 @@ final class SharedListener<T> implements LogListener {
 
     /** Accessed only within {@link Stepper} steps. */
     private CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
+
+    /** The entry at which the last poll has stopped, because a poll cannot read the registered types itself. */
+    private final AtomicReference<@Nullable LogEntry> entryNeedingTypes = new AtomicReference<>();
 
     private volatile boolean isRegistered;
 
@@ -114,6 +124,10 @@ final class SharedListener<T> implements LogListener {
     private void executePoll(Poll poll) {
         Poll.Result result;
         try {
+            LogEntry blocking = entryNeedingTypes.getAndSet(null);
+            if (blocking != null) {
+                invoker.refreshTypesFor(blocking);
+            }
             result = deliveries.runExclusively(
                     invoker.name, transaction -> KeyAssignment.execute(poll, transaction, this::resolveKey));
             pollOutage.onSuccess();
@@ -122,7 +136,12 @@ final class SharedListener<T> implements LogListener {
             stepper.act(dispatcher::onPollFailed);
             return;
         }
-        stepper.act(now -> dispatcher.onPollCompleted(result, now));
+        stepper.act(now -> {
+            dispatcher.onPollCompleted(result, now);
+            if (entryNeedingTypes.get() != null) {
+                dispatcher.wake(now);
+            }
+        });
     }
 
     /**
@@ -130,12 +149,25 @@ final class SharedListener<T> implements LogListener {
      * assigned a unique key.
      */
     private @Nullable String resolveKey(LogEntry entry) {
-        if (!invoker.accepts(entry)) {
+        if (invoker.isForAnotherListener(entry)) {
             return null;
+        }
+        if (invoker.needsTypesFor(entry)) {
+            entryNeedingTypes.set(entry);
+            return KeyAssignment.UNKNOWN_KEY;
         }
         String key;
         try {
-            key = handler.key(read(entry, 1));
+            ReceivedMessage<T> message = invoker.read(entry, clockOf(entry), 1, null);
+            if (message == null) {
+                return null;
+            }
+            key = handler.key(message);
+        } catch (IncompatibleValueException incompatible) {
+            key = findKeyOfUnreadable(entry);
+            if (key == null && handler.hasKeys() && invoker.pauseAfterUnreadable(entry, incompatible) != null) {
+                return KeyAssignment.UNKNOWN_KEY;
+            }
         } catch (Throwable unreadable) {
             // Handling will fail in the same way, and turn the message into a dead letter
             key = null;
@@ -143,64 +175,102 @@ final class SharedListener<T> implements LogListener {
         return deliveries.toStorageKey(invoker.name, key == null ? "#" + entry.position() : "=" + key);
     }
 
-    private ReceivedMessage<T> read(LogEntry entry, int attempt) throws Exception {
-        MessageId id = entry.id();
-        return invoker.read(entry, VectorClock.empty().with(id.sender().toString(), id.number()), attempt, null);
+    /** Returns null if the key may depend on a part of the payload that this version cannot read. */
+    private @Nullable String findKeyOfUnreadable(LogEntry entry) {
+        try {
+            String key = handler.key(invoker.readPartially(entry, clockOf(entry)));
+            return key == null || key.isEmpty() || DEFAULT_VALUE.matcher(key).find() ? null : key;
+        } catch (Throwable unreadable) {
+            return null;
+        }
+    }
+
+    private static VectorClock clockOf(LogEntry entry) {
+        return VectorClock.empty()
+                .with(entry.id().sender().toString(), entry.id().number());
     }
 
     private void run(Call call) {
-        Outcome outcome = executeCall(call);
-        stepper.act(now -> dispatcher.onCallEnded(call, outcome, now));
+        stepper.act(executeCall(call));
     }
 
-    private Outcome executeCall(Call call) {
+    /** Returns the step that reports the outcome to the dispatcher. */
+    private LongConsumer executeCall(Call call) {
         try {
-            Outcome outcome = handle(call.entry(), call.attempt());
+            LongConsumer report = readAndHandle(call);
             callOutage.onSuccess();
-            if (outcome == Outcome.DONE) {
-                invoker.deleteRedeliveredDeadLetter(call.entry());
-            }
-            return outcome;
+            return report;
         } catch (Throwable unavailable) {
             callOutage.onFailure(unavailable, context.time().nanos());
-            return Outcome.UNAVAILABLE;
+            return now -> dispatcher.onCallEnded(call, Outcome.UNAVAILABLE, now);
         }
+    }
+
+    private LongConsumer readAndHandle(Call call) throws Exception {
+        LogEntry entry = call.entry();
+        invoker.refreshTypesFor(entry);
+        ReceivedMessage<T> message;
+        try {
+            message = invoker.read(entry, clockOf(entry), call.attempt(), null);
+            String unused = message == null ? null : handler.key(message);
+        } catch (Throwable unreadable) {
+            Duration pause = invoker.pauseAfterUnreadable(entry, unreadable);
+            return pause == null
+                    ? finish(call, moveToDeadLetters(entry, 0, unreadable))
+                    : now -> dispatcher.onUnreadable(call, pause, now);
+        }
+        return finish(call, message == null ? skip(entry) : handle(entry, message));
+    }
+
+    private LongConsumer finish(Call call, Outcome outcome) {
+        if (outcome == Outcome.DONE) {
+            invoker.deleteRedeliveredDeadLetter(call.entry());
+        }
+        return now -> dispatcher.onCallEnded(call, outcome, now);
+    }
+
+    /** Deletes a delivery that another version of the listener has created for a type that this one does not declare. */
+    private Outcome skip(LogEntry entry) throws Exception {
+        return deliveries.handle(
+                        invoker.name,
+                        entry.position(),
+                        invoker.subscriber.options().timeout(),
+                        () -> {})
+                ? Outcome.DONE
+                : Outcome.LOST;
     }
 
     /**
      * Makes one attempt to handle a message. Throws an exception if no transaction can be started, or if a dead letter
      * cannot be stored.
      */
-    private Outcome handle(LogEntry entry, int attempt) throws Exception {
-        ReceivedMessage<T> message;
-        try {
-            message = read(entry, attempt);
-            String unused = handler.key(message);
-        } catch (Throwable unreadable) {
-            return moveToDeadLetters(entry, 0, unreadable);
-        }
+    private Outcome handle(LogEntry entry, ReceivedMessage<T> message) throws Exception {
         long startNanos = context.time().nanos();
-        AtomicBoolean wasCalled = new AtomicBoolean();
+        AtomicBoolean isBeginningTransaction = new AtomicBoolean();
+        HandlerInvocation invocation = new HandlerInvocation(invoker.subscriber.handler(), () -> {
+            isBeginningTransaction.set(false);
+            invoker.call(message);
+        });
         try {
-            boolean wasClaimed = deliveries.handle(
-                    invoker.name,
-                    entry.position(),
-                    invoker.subscriber.options().timeout(),
-                    new HandlerInvocation(invoker.subscriber.handler(), () -> {
-                        wasCalled.set(true);
-                        invoker.call(message);
-                    }));
+            boolean wasClaimed = invoker.callInContext(message, () -> {
+                isBeginningTransaction.set(true);
+                return deliveries.handle(
+                        invoker.name,
+                        entry.position(),
+                        invoker.subscriber.options().timeout(),
+                        invocation);
+            });
             if (!wasClaimed) {
                 context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
                 return Outcome.LOST;
             }
         } catch (Exception | Error failure) {
-            if (!wasCalled.get()) {
+            if (isBeginningTransaction.get()) {
                 throw failure;
             }
-            return invoker.reportFailure(entry, attempt, startNanos, failure)
+            return invoker.reportFailure(entry, message.attempt(), startNanos, failure)
                     ? Outcome.FAILED
-                    : moveToDeadLetters(entry, attempt, failure);
+                    : moveToDeadLetters(entry, message.attempt(), failure);
         }
         invoker.reportHandled(entry, startNanos);
         return Outcome.DONE;

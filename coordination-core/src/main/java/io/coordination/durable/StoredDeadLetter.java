@@ -3,6 +3,7 @@ package io.coordination.durable;
 import io.coordination.causal.MessageId;
 import io.coordination.channel.Body;
 import java.time.Instant;
+import java.util.Map;
 
 /**
  * A message of a durable topic that a listener has failed to handle. It stays in the database until it is redelivered
@@ -12,6 +13,7 @@ import java.time.Instant;
  * @param node the node id of the instance on which the last attempt failed
  * @param attempts how many times the listener was called; 0 if the payload or its key could not be read
  * @param error the type and message of the last exception, which may contain user data
+ * @param headers all headers of the message, including the library's own
  */
 public record StoredDeadLetter(
         String id,
@@ -22,4 +24,20 @@ public record StoredDeadLetter(
         Body payload,
         int attempts,
         String error,
-        Instant failedAt) {}
+        Instant failedAt,
+        Map<String, String> headers) {
+
+    /** Creates a dead letter without headers. */
+    public StoredDeadLetter(
+            String id,
+            String topic,
+            String listener,
+            String node,
+            MessageId message,
+            Body payload,
+            int attempts,
+            String error,
+            Instant failedAt) {
+        this(id, topic, listener, node, message, payload, attempts, error, failedAt, Map.of());
+    }
+}

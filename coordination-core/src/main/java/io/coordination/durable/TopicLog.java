@@ -5,6 +5,7 @@ import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
+import io.coordination.work.internal.Headers;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -27,6 +28,11 @@ public interface TopicLog {
      *
      * @param onCommit runs after the commit, and must not block
      */
+    default AddedMessage add(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
+        return add(owner, topic, payload, onCommit);
+    }
+
+    /** Writes a message without headers. */
     AddedMessage add(ProcessId owner, String topic, Body payload, Runnable onCommit);
 
     /** @hidden */
@@ -43,6 +49,11 @@ public interface TopicLog {
      * @return false if the sender has {@linkplain #announce announced} itself, in which case it writes its own messages
      *     to the log
      */
+    default boolean accept(String topic, ProcessId sender, MessageId id, Body payload, Headers headers) {
+        return accept(topic, sender, id, payload);
+    }
+
+    /** Adds a message without headers. */
     boolean accept(String topic, ProcessId sender, MessageId id, Body payload);
 
     /**

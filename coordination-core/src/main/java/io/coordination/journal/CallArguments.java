@@ -1,28 +1,30 @@
 package io.coordination.journal;
 
+import io.coordination.journal.internal.Fingerprint;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a call's arguments, taken before its body runs.
+ * A snapshot of a call's arguments and context, taken before its body runs.
  *
- * @param json the serialized arguments; empty if no rollback needs them
+ * @param values empty if no rollback needs them
  * @param fingerprint supplies the fingerprint, which only a call with an id needs
  */
-record CallArguments(DurableDefinition definition, String json, Supplier<String> fingerprint) {
+record CallArguments(DurableDefinition definition, StoredValues values, Supplier<Fingerprint> fingerprint) {
 
     /**
      * Takes a snapshot of the arguments.
      *
      * @param hasId whether the call already has an id; false if it is assigned one only later
      */
-    static CallArguments of(DurableDefinition definition, List<@Nullable Object> values, boolean hasId) {
-        String json = definition.writeArguments(values);
-        if (!hasId && !json.isEmpty()) {
-            return new CallArguments(definition, json, () -> definition.fingerprint(definition.readArguments(json)));
+    static CallArguments of(DurableDefinition definition, List<@Nullable Object> arguments, boolean hasId) {
+        StoredValues values = definition.writeArguments(arguments);
+        if (!hasId && !values.json().isEmpty()) {
+            return new CallArguments(
+                    definition, values, () -> definition.fingerprint(definition.readArguments(values)));
         }
-        String fingerprint = definition.fingerprint(values);
-        return new CallArguments(definition, json, () -> fingerprint);
+        Fingerprint fingerprint = definition.fingerprint(arguments);
+        return new CallArguments(definition, values, () -> fingerprint);
     }
 }

@@ -1,8 +1,10 @@
 package io.coordination.journal;
 
+import io.coordination.journal.internal.Fingerprint;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationInterceptor;
 import io.coordination.operation.WhenDuplicate;
+import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -15,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * result, waits for that result, or rejects the call.
  */
 record DuplicateHandler(
-        InterceptedCall call, DurableDefinition definition, RunningAttempt attempt, JournalComponents components) {
+        InterceptedCall call,
+        DurableDefinition definition,
+        Fingerprint fingerprint,
+        RunningAttempt attempt,
+        JournalComponents components) {
 
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
     private static final Duration MAX_BACKOFF = Duration.ofMillis(250);
@@ -28,7 +34,7 @@ record DuplicateHandler(
             if (earlierStepId == null) {
                 return null;
             }
-            OperationInterceptor.Result earlierResult = awaitEarlierCall(earlierStepId, intent);
+            OperationInterceptor.Result earlierResult = awaitEarlierCall(earlierStepId);
             if (earlierResult != null) {
                 return earlierResult;
             }
@@ -54,8 +60,7 @@ record DuplicateHandler(
      * Waits for the earlier call with the same id. Returns its result once it has succeeded, or null once it has
      * released the id.
      */
-    private OperationInterceptor.@Nullable Result awaitEarlierCall(String earlierStepId, Intent intent)
-            throws InterruptedException {
+    private OperationInterceptor.@Nullable Result awaitEarlierCall(String earlierStepId) throws InterruptedException {
         Duration backoff = INITIAL_BACKOFF;
         while (true) {
             if (call.context().isCancelled()) {
@@ -63,8 +68,7 @@ record DuplicateHandler(
                         "The operation " + call.id() + " was cancelled while it waited for an earlier call.");
             }
             StoredAttempt earlierAttempt = components.context().readAttempt(Intent.attemptIdOf(earlierStepId));
-            StoredAttempt.DuplicateOutcome outcome =
-                    earlierAttempt.duplicateOutcome(earlierStepId, intent.fingerprint());
+            StoredAttempt.DuplicateOutcome outcome = earlierAttempt.duplicateOutcome(earlierStepId, fingerprint);
             if (outcome == StoredAttempt.DuplicateOutcome.FREE) {
                 return null;
             }
@@ -146,7 +150,10 @@ record DuplicateHandler(
                     "The operation " + call.id() + " has already succeeded and does not run again."
                             + " Its stored result must be readable as "
                             + definition.resultType().getTypeName()
-                            + ". Keep that type readable for as long as results are retained.",
+                            + ". "
+                            + (ex instanceof IncompatibleValueException
+                                    ? ex.getMessage()
+                                    : "Keep that type readable for as long as results are retained."),
                     ex);
         }
     }

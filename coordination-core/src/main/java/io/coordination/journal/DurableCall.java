@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import io.coordination.journal.internal.Fingerprint;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.operation.InterceptedCall;
@@ -22,6 +23,8 @@ final class DurableCall implements JournaledInterceptor {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
+    private static final Fingerprint NO_FINGERPRINT = new Fingerprint("", "", portable -> false);
+
     private final InterceptedCall call;
     private final CallArguments arguments;
     private final DurableDefinition definition;
@@ -29,6 +32,7 @@ final class DurableCall implements JournaledInterceptor {
     private final OutermostInterceptor outermostInterceptor;
     private final boolean isRoot;
     private @Nullable Intent intent;
+    private Fingerprint fingerprint = NO_FINGERPRINT;
 
     /** The transaction begun by the body of a nested step, if it contains the step's end record. */
     private Journal.@Nullable Transaction ownTransaction;
@@ -88,8 +92,11 @@ final class DurableCall implements JournaledInterceptor {
             if (!isRoot) {
                 outermostInterceptor.ensureRootStep();
             }
+            fingerprint = call.operation().id() == null
+                    ? NO_FINGERPRINT
+                    : arguments.fingerprint().get();
             intent = newIntent();
-            storedResult = new DuplicateHandler(call, definition, attempt(), components).begin(intent);
+            storedResult = new DuplicateHandler(call, definition, fingerprint, attempt(), components).begin(intent);
         } catch (OperationRejectedException | CancellationException | LeaseLostException rejection) {
             throw rejection;
         } catch (RuntimeException failure) {
@@ -112,8 +119,8 @@ final class DurableCall implements JournaledInterceptor {
                 hasId,
                 Objects.requireNonNullElse(call.operation().key(), ""),
                 attempt().locks.collectLocks(call.context()),
-                arguments.json(),
-                hasId ? arguments.fingerprint().get() : "",
+                arguments.values().withFingerprint(fingerprint).toText(),
+                fingerprint.exact(),
                 definition.rollback() != null,
                 call.options().rollbackTimeout());
     }
@@ -130,7 +137,9 @@ final class DurableCall implements JournaledInterceptor {
 
     /** The result is stored only if duplicate calls or the rollback of a nested step need it. */
     private String toJson(@Nullable Object result) {
-        return intent().hasId() || !isRoot && intent().hasRollback() ? definition.writeResult(result) : "";
+        return intent().hasId() || !isRoot && intent().hasRollback()
+                ? definition.writeResult(result).withFingerprint(fingerprint).toText()
+                : "";
     }
 
     @Override
@@ -258,10 +267,15 @@ final class DurableCall implements JournaledInterceptor {
                         .reportHangingRollback(
                                 attempt().rootId(), components.owner().runningProgress(), problem));
         try {
-            attempt().locks.runWithLocks(() -> {
-                rollback.undo(context);
-                return context;
-            });
+            attempt()
+                    .locks
+                    .runWithLocks(() -> components
+                            .context()
+                            .workContext()
+                            .rollBack(arguments.values().headers().withoutOwn(), () -> {
+                                rollback.undo(context);
+                                return context;
+                            }));
         } catch (Exception | Error failure) {
             attempt().onRollbackFailed(definition.name(), failure);
             throw failure;
@@ -272,7 +286,7 @@ final class DurableCall implements JournaledInterceptor {
 
     private String resultForRecovery(@Nullable Object result) {
         try {
-            return intent().hasRollback() ? definition.writeResult(result) : "";
+            return intent().hasRollback() ? definition.writeResult(result).toText() : "";
         } catch (DurableOperationException ex) {
             log.debug("A later rollback of {} will not receive the result", call.id(), ex);
             return "";

@@ -1,9 +1,17 @@
 package io.coordination.journal;
 
+import io.coordination.journal.internal.Fingerprint;
+import io.coordination.journal.internal.Parameter;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.work.internal.Headers;
+import io.coordination.work.internal.IncompatibleValueException;
+import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * The definition of a durable operation: how its arguments and result are stored, and how it is undone.
@@ -13,63 +21,131 @@ import org.jspecify.annotations.Nullable;
 record DurableDefinition(
         String name,
         List<String> formerNames,
-        List<Type> argumentTypes,
+        List<Parameter> parameters,
         Type resultType,
         @Nullable DurableRollback<List<@Nullable Object>> rollback,
-        ValueCodec codec,
-        int maximumSize) {
+        Function<List<? extends @Nullable Object>, Fingerprint> fingerprinter,
+        JournalContext context) {
 
-    /** Serializes the arguments, or returns an empty string if no rollback needs them. */
-    String writeArguments(List<? extends @Nullable Object> arguments) {
-        return rollback == null ? "" : write("arguments", () -> codec.write(arguments, argumentTypes));
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    private static final String NAMES = Headers.OWN_PREFIX + "names";
+
+    /** Every release fails to read this as a result, because the array is empty. */
+    private static final StoredValues NOT_STORED = new StoredValues("[]", Headers.NONE);
+
+    /** Serializes the arguments with the caller's context, unless no rollback needs them. */
+    StoredValues writeArguments(List<? extends @Nullable Object> arguments) {
+        if (rollback == null) {
+            return StoredValues.NONE;
+        }
+        StoredValues values = write("arguments", arguments, parameters);
+        return refuseFailure(
+                "arguments",
+                "cannot be stored with their headers. ",
+                () -> new StoredValues(values.json(), context.workContext().saveForRollback(name))
+                        .with(StoredValues.NOTES, values.header(StoredValues.NOTES))
+                        .with(NAMES, byName().storedNames()));
     }
 
-    String fingerprint(List<? extends @Nullable Object> arguments) {
-        return runCodec("arguments", () -> codec.fingerprint(arguments));
+    Fingerprint fingerprint(List<? extends @Nullable Object> arguments) {
+        return runCodec("arguments", () -> fingerprinter.apply(arguments));
     }
 
-    List<@Nullable Object> readArguments(String text) {
-        return codec.read(text, argumentTypes);
+    List<@Nullable Object> readArguments(StoredValues stored) {
+        return byName().read(stored.header(NAMES), storedParameters -> read(stored, storedParameters));
     }
 
-    String writeResult(@Nullable Object result) {
-        return result == null || resultType == Void.class
-                ? ""
-                : write("result", () -> codec.write(List.of(result), List.of(resultType)));
+    private ArgumentsByName byName() {
+        return new ArgumentsByName(name, parameters, context.typePolicy());
+    }
+
+    /**
+     * Serializes a result. If that fails and the operation has no rollback, its effect cannot be undone. It then counts
+     * as successful, so that its id stays in use.
+     */
+    StoredValues writeResult(@Nullable Object result) {
+        if (result == null || resultType == Void.class) {
+            return StoredValues.NONE;
+        }
+        try {
+            return write("result", List.of(result), resultParameter());
+        } catch (DurableOperationException notStorable) {
+            if (rollback != null) {
+                throw notStorable;
+            }
+            log.warn(
+                    "{} The call succeeds, but a repeated call with its id fails instead of getting the result.",
+                    notStorable.getMessage());
+            return NOT_STORED;
+        }
     }
 
     @Nullable
     Object readResult(String text) {
-        return text.isEmpty() || resultType == Void.class
-                ? null
-                : codec.read(text, List.of(resultType)).get(0);
-    }
-
-    private String errorPrefix(String part) {
-        return "The " + part + " of the durable operation \"" + name + "\" ";
-    }
-
-    private String runCodec(String part, Supplier<String> writer) {
-        try {
-            return writer.get();
-        } catch (RuntimeException ex) {
-            throw new DurableOperationException(
-                    DurableOperationException.Reason.NOT_STORABLE,
-                    errorPrefix(part) + "must be readable from JSON as the declared types."
-                            + " Use records or plain values, such as ids. " + ex.getMessage(),
-                    ex);
+        StoredValues stored = StoredValues.parse(text);
+        if (stored.json().isEmpty() || resultType == Void.class) {
+            return null;
         }
+        if (stored.json().equals(NOT_STORED.json())) {
+            throw new IncompatibleValueException(
+                    "Its result was too large or could not be written, so only the first caller has received it.",
+                    null);
+        }
+        return read(stored, resultParameter()).get(0);
     }
 
-    private String write(String part, Supplier<String> writer) {
-        String text = runCodec(part, writer);
-        if (text.length() > maximumSize) {
-            throw new DurableOperationException(
-                    DurableOperationException.Reason.NOT_STORABLE,
-                    errorPrefix(part) + "must have at most " + maximumSize + " bytes as JSON, but had " + text.length()
+    private List<Parameter> resultParameter() {
+        return List.of(Parameter.unnamed(resultType));
+    }
+
+    private List<@Nullable Object> read(StoredValues stored, List<Parameter> storedParameters) {
+        return context.codec().get().read(stored.json(), storedParameters, stored.header(StoredValues.NOTES));
+    }
+
+    private StoredValues write(String part, List<? extends @Nullable Object> values, List<Parameter> declared) {
+        ValueCodec codec = context.codec().get();
+        StoredValues stored =
+                new StoredValues(runCodec(part, () -> codec.write(values, Parameter.typesOf(declared))), Headers.NONE);
+        int size = stored.size();
+        if (size > context.settings().maximumSize()) {
+            throw notStorable(
+                    part,
+                    "must have at most " + context.settings().maximumSize() + " bytes as JSON, but had " + size
                             + ". Pass an id instead of the data, or raise coordination.operations.durable.maximum-size.",
                     null);
         }
-        return text;
+        Verification verification = runCodec(part, () -> codec.verify(values, declared, stored.json()));
+        return refuseFailure(part, "must stay unchanged in the journal. ", () -> {
+            String loss = verification.loss();
+            if (loss != null) {
+                context.typePolicy().report(subject(part), loss);
+            }
+            return stored.with(StoredValues.NOTES, verification.notes());
+        });
+    }
+
+    private <T> T runCodec(String part, Supplier<T> call) {
+        return refuseFailure(
+                part,
+                "must be readable from JSON as the declared types. Use records or plain values, such as ids. ",
+                call);
+    }
+
+    private <T> T refuseFailure(String part, String requirement, Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (RuntimeException failure) {
+            throw notStorable(part, requirement + failure.getMessage(), failure);
+        }
+    }
+
+    private DurableOperationException notStorable(String part, String problem, @Nullable Throwable cause) {
+        return new DurableOperationException(
+                DurableOperationException.Reason.NOT_STORABLE, subject(part) + " " + problem, cause);
+    }
+
+    private String subject(String part) {
+        return "The " + part + " of the durable operation \"" + name + "\"";
     }
 }

@@ -85,7 +85,8 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
                     && factory.arguments
                             .fingerprint()
                             .get()
-                            .equals(arguments.fingerprint().get());
+                            .exact()
+                            .equals(arguments.fingerprint().get().exact());
         }
 
         @Override

@@ -1,10 +1,15 @@
 package io.coordination.journal;
 
+import io.coordination.Internal;
+import io.coordination.journal.internal.Parameter;
 import io.coordination.operation.Operation;
+import io.coordination.work.internal.TypePolicy;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +26,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     private final Arguments<A> arguments;
     private final Type resultType;
     private final JournalComponents components;
+    private List<Parameter> parameters;
     private List<String> formerNames = List.of();
     private List<String> lockNames = List.of();
     private @Nullable DurableRollback<List<@Nullable Object>> rollback;
@@ -28,6 +34,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     DurableOperationBuilder(String name, Arguments<A> arguments, Type resultType, JournalComponents components) {
         this.name = requireValidName(name);
         this.arguments = arguments;
+        this.parameters = arguments.types().stream().map(Parameter::unnamed).toList();
         this.resultType = resultType == void.class ? Void.class : resultType;
         this.components = components;
     }
@@ -40,6 +47,17 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     public DurableOperationBuilder<A, R> rollback(DurableRollback<A> action) {
         Objects.requireNonNull(action, "rollback");
         rollback = (values, context) -> action.undo(arguments.fromValues().apply(values), context);
+        return this;
+    }
+
+    /**
+     * Describes the argument types, so that the arguments are stored by name.
+     *
+     * @hidden
+     */
+    @Internal
+    public DurableOperationBuilder<A, R> parameters(List<Parameter> values) {
+        parameters = List.copyOf(values);
         return this;
     }
 
@@ -64,7 +82,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
      * Registers the operation, so that this instance can run and recover it. Call this once, during application
      * startup.
      *
-     * @throws IllegalArgumentException if a name is already in use, or a type cannot be read from JSON
+     * @throws IllegalArgumentException if a name is already in use, or a type cannot be read from JSON or, with {@code coordination.strict-types}, loses a field
      * @throws IllegalStateException if the application has no journal
      */
     public DurableOperation<A, R> register() {
@@ -76,18 +94,26 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
         if (resultType != Void.class) {
             codec.requireReadable(resultType);
         }
+        reportLostFields(codec, context.typePolicy());
         Objects.requireNonNull(components.journal());
         DurableDefinition definition = new DurableDefinition(
-                name,
-                formerNames,
-                arguments.types(),
-                resultType,
-                rollback,
-                codec,
-                context.settings().maximumSize());
+                name, formerNames, parameters, resultType, rollback, codec.fingerprinter(parameters), context);
         components.definitions().add(definition);
         components.definitions().addLockNames(lockNames);
         components.recovery().poll();
         return new DurableOperation<>(definition, arguments.toValues(), components);
+    }
+
+    /** Without a rollback, the arguments are only written for their fingerprint, and never read. */
+    private void reportLostFields(ValueCodec codec, TypePolicy policy) {
+        Set<String> problems = new LinkedHashSet<>();
+        arguments
+                .types()
+                .forEach(type -> problems.addAll(
+                        rollback == null ? codec.findUnwrittenFields(type) : codec.findLostFields(type)));
+        problems.addAll(codec.findLostFields(resultType));
+        if (!problems.isEmpty()) {
+            policy.report("The durable operation \"" + name + "\"", String.join(" ", problems));
+        }
     }
 }

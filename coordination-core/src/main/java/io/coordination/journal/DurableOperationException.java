@@ -19,7 +19,7 @@ public final class DurableOperationException extends CoordinationException {
         /** Arguments or a result are too large or cannot be read back, or an operation has too many steps. */
         NOT_STORABLE,
         /**
-         * The operation has already succeeded, but its stored result does not match the declared type. The body has not
+         * The operation has already succeeded, but its result could not be stored or does not match the declared type. The body has not
          * run.
          */
         UNREADABLE_RESULT,

@@ -16,7 +16,7 @@ import java.util.List;
  * @param hasId whether the name and operation id must be unique among all steps
  * @param key the operation key; empty if there is none
  * @param locks the locks that are held while the step runs, starting with the step's own lock
- * @param arguments the arguments as JSON; empty if no rollback needs them
+ * @param arguments the arguments as JSON, followed by headers; empty if there are neither
  * @param fingerprint the fingerprint of the arguments; empty if the step has no id
  * @hidden
  */

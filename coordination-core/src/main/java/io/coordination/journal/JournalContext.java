@@ -7,6 +7,8 @@ import io.coordination.operation.OperationObserver;
 import io.coordination.runtime.SerialTask;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.TypePolicy;
+import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -34,7 +36,34 @@ public record JournalContext(
         Supplier<List<OperationObserver>> observers,
         Executor workers,
         TimeSource time,
-        Scheduler scheduler) {
+        Scheduler scheduler,
+        TypePolicy typePolicy,
+        WorkContext workContext) {
+
+    /** Creates a context that only warns about types, and carries no context of the caller. */
+    public JournalContext(
+            JournalSettings settings,
+            Supplier<Journal> journal,
+            Supplier<ValueCodec> codec,
+            Supplier<AtomicOperationExecutor> executor,
+            Supplier<DistributedLockManager> locks,
+            Supplier<List<OperationObserver>> observers,
+            Executor workers,
+            TimeSource time,
+            Scheduler scheduler) {
+        this(
+                settings,
+                journal,
+                codec,
+                executor,
+                locks,
+                observers,
+                workers,
+                time,
+                scheduler,
+                new TypePolicy(false),
+                WorkContext.NONE);
+    }
 
     SerialTask createTask(String name, Runnable task) {
         return new SerialTask(name, task, workers, time, scheduler);

@@ -8,7 +8,7 @@ import java.time.Duration;
  *
  * @param lease how long after its last renewal a process is considered dead; 100 ms to 1 hour
  * @param retention how long the result of an operation with an id is kept; at most 10 years
- * @param maximumSize the maximum size of the arguments and of the result, in JSON characters; at most 1 MB
+ * @param maximumSize the maximum size of the arguments and of the result, as JSON in UTF-8; at most 1 MB
  * @param recoveryConcurrency how many attempts an instance recovers concurrently
  * @param retryBackoff the delay before a failed rollback is retried, doubled after each further failure
  * @hidden

@@ -3,9 +3,11 @@ package io.coordination.journal;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OnAbandoned;
 import io.coordination.operation.Operation;
+import io.coordination.operation.OperationBody;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationOptions;
 import io.coordination.operation.Priority;
+import io.coordination.operation.internal.WorksForOperation;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
@@ -194,7 +196,8 @@ final class Recovery {
                 && !attempt.isBackingOff()
                 && owner.isOrphan(attempt)
                 && takeover.closeWithoutRollback(attempt) == null) {
-            Operation<String> recovery = createRecoveryOperation(() -> takeover.undoOrphan(attempt))
+            Operation<String> recovery = createRecoveryOperation(new WorksForOperation<>(
+                            attempt.root().intent().operationId(), asRollback(() -> takeover.undoOrphan(attempt))))
                     .withPriority(Priority.CRITICAL)
                     // A rollback may wait for a row locked by a paused owner, and an interrupt cannot end that wait
                     .withOptions(options -> options.withTimeout(recoveryTimeout(attempt))
@@ -213,15 +216,19 @@ final class Recovery {
         return Collections.min(List.of(total, OperationOptions.LONGEST));
     }
 
-    private static <T extends @Nullable Object> Operation<T> createRecoveryOperation(Callable<T> work) {
-        return Operation.<T>of(OPERATION_NAME, operationContext -> {
-                    InterceptedCall call = InterceptedCall.of(operationContext);
-                    if (call != null) {
-                        call.markAsRollback();
-                    }
-                    return work.call();
-                })
+    private static <T extends @Nullable Object> Operation<T> createRecoveryOperation(OperationBody<T> body) {
+        return Operation.of(OPERATION_NAME, body)
                 .withOptions(options -> OperationOptions.defaults().withTimeout(null));
+    }
+
+    private static <T extends @Nullable Object> OperationBody<T> asRollback(Callable<T> work) {
+        return operationContext -> {
+            InterceptedCall call = InterceptedCall.of(operationContext);
+            if (call != null) {
+                call.markAsRollback();
+            }
+            return work.call();
+        };
     }
 
     /**
@@ -265,6 +272,6 @@ final class Recovery {
      */
     static <T extends @Nullable Object> T callWithinOperation(@Nullable OperationContext caller, Callable<T> work)
             throws Exception {
-        return caller == null ? work.call() : caller.execute(createRecoveryOperation(work));
+        return caller == null ? work.call() : caller.execute(createRecoveryOperation(asRollback(work)));
     }
 }

@@ -9,6 +9,9 @@ import io.coordination.operation.RollbackContext;
 import io.coordination.operation.RollbackReport;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.work.internal.Headers;
+import io.coordination.work.internal.IncompatibleValueException;
+import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +34,8 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
             StoredStep step,
             DurableRollback<List<@Nullable Object>> rollback,
             List<@Nullable Object> arguments,
-            @Nullable Object result) {}
+            @Nullable Object result,
+            Headers headers) {}
 
     /** Thrown when this instance cannot undo a step. The message gives the reason and the remedy. */
     static final class UnreadableStepException extends Exception {
@@ -64,16 +68,21 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
         }
         End end = step.end();
         try {
+            StoredValues arguments = StoredValues.parse(step.intent().arguments());
             return new UndoableStep(
                     step,
                     rollback,
-                    definition.readArguments(step.intent().arguments()),
-                    definition.readResult(end == null ? "" : end.result()));
+                    definition.readArguments(arguments),
+                    definition.readResult(end == null ? "" : end.result()),
+                    arguments.headers().withoutOwn());
         } catch (RuntimeException ex) {
-            // The message of the cause may quote arguments
+            // The message of any other exception may quote arguments
             throw new UnreadableStepException(
                     "The stored arguments or result of the operation \"" + name
-                            + "\" are incompatible with the types of this version. Start a version that can read them.",
+                            + "\" are incompatible with the types of this version. "
+                            + (ex instanceof IncompatibleValueException
+                                    ? ex.getMessage()
+                                    : "Start a version that can read them."),
                     ex);
         }
     }
@@ -98,10 +107,13 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
         });
         Throwable failure = null;
         try {
-            runWithLeases(leases, () -> {
-                undoable.rollback().undo(undoable.arguments(), rollbackContext);
-                return rollbackContext;
-            });
+            WorkContext.Attempt attempt = new WorkContext.Attempt(intent.name(), intent.operationId(), tries);
+            runWithLeases(
+                    leases,
+                    () -> context.workContext().recover(attempt, undoable.headers(), () -> {
+                        undoable.rollback().undo(undoable.arguments(), rollbackContext);
+                        return rollbackContext;
+                    }));
         } catch (Exception | Error thrown) {
             failure = thrown;
             log.error("The rollback of {} failed on try {}", intent.operationId(), tries, thrown);

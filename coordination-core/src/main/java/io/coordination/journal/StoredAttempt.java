@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import io.coordination.journal.internal.Fingerprint;
 import io.coordination.lock.Resource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -102,12 +103,12 @@ record StoredAttempt(List<StoredStep> steps) {
                 .toList();
     }
 
-    DuplicateOutcome duplicateOutcome(String stepId, String fingerprint) {
+    DuplicateOutcome duplicateOutcome(String stepId, Fingerprint fingerprint) {
         StoredStep step = step(stepId);
         if (step == null || !step.intent().hasId()) {
             return DuplicateOutcome.FREE;
         }
-        if (!step.intent().fingerprint().equals(fingerprint)) {
+        if (!StoredValues.hasSameArguments(step, fingerprint)) {
             return DuplicateOutcome.OTHER_ARGUMENTS;
         }
         return isKept(step) || step.progress().state() == Progress.State.CLOSED

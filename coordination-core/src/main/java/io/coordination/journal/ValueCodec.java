@@ -1,8 +1,12 @@
 package io.coordination.journal;
 
 import io.coordination.Internal;
+import io.coordination.journal.internal.Fingerprint;
+import io.coordination.journal.internal.Parameter;
+import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +21,43 @@ public interface ValueCodec {
     /** Throws an exception if values of the given type cannot be deserialized. */
     void requireReadable(Type type);
 
-    /** {@return the values as ASCII text} Throws an exception if {@link #read} would not return equivalent values. */
+    /** {@return the fields of a type that are not written, each with its remedy} */
+    default List<String> findUnwrittenFields(Type type) {
+        return List.of();
+    }
+
+    /** {@return the fields of a type that are not written or not read, each with its remedy} */
+    default List<String> findLostFields(Type type) {
+        return List.of();
+    }
+
+    /** {@return the values as a JSON array in ASCII} */
     String write(List<? extends @Nullable Object> values, List<Type> types);
+
+    /**
+     * Reads values back that have just been written, and compares the objects. Throws an exception if even their JSON
+     * differs.
+     */
+    default Verification verify(List<? extends @Nullable Object> values, List<Parameter> parameters, String text) {
+        return Verification.NONE;
+    }
 
     List<@Nullable Object> read(String text, List<Type> types);
 
+    /**
+     * Reads values with the {@link Verification#notes} of their writer.
+     *
+     * @throws IncompatibleValueException if a part of a value would be lost or invented
+     */
+    default List<@Nullable Object> read(String text, List<Parameter> parameters, String notes) {
+        return read(text, Parameter.typesOf(parameters));
+    }
+
     /** {@return a fingerprint of at most 64 ASCII characters, which is the same for equal values in all processes} */
     String fingerprint(List<? extends @Nullable Object> values);
+
+    /** {@return a function that computes both fingerprints for the arguments of these parameters} */
+    default Function<List<? extends @Nullable Object>, Fingerprint> fingerprinter(List<Parameter> parameters) {
+        return values -> new Fingerprint(fingerprint(values), "", portable -> false);
+    }
 }

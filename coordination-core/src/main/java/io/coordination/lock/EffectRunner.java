@@ -63,6 +63,7 @@ final class EffectRunner {
         } else if (effect instanceof Effect.Waiting waiting) {
             Waiter waiter = waiting.waiter();
             log.debug("{} waits for {} with ticket {}", waiter.holder, waiter.resource, waiter.ticket);
+            waiter.onWaiting();
             observers.tell(observer -> observer.waiting(waiter.resource));
         } else if (effect instanceof Effect.WaitAbandoned abandoned) {
             counters.onWaitEnded();

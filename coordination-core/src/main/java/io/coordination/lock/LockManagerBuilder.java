@@ -3,6 +3,7 @@ package io.coordination.lock;
 import io.coordination.Internal;
 import io.coordination.ProcessId;
 import io.coordination.lock.internal.FencingListener;
+import io.coordination.lock.internal.WaitTracer;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.HybridClock;
@@ -35,6 +36,9 @@ public final class LockManagerBuilder {
 
     @Nullable
     LeaseGuard guard;
+
+    @Nullable
+    WaitTracer waitTracer;
 
     TimeSource timeSource = new SystemTimeSource();
     Executor executor = Callbacks.defaultExecutor();
@@ -170,6 +174,17 @@ public final class LockManagerBuilder {
     @Internal
     public LockManagerBuilder guard(LeaseGuard value) {
         guard = Objects.requireNonNull(value, "guard");
+        return this;
+    }
+
+    /**
+     * Sets the tracer for acquisitions that have to wait.
+     *
+     * @hidden
+     */
+    @Internal
+    public LockManagerBuilder waitTracer(WaitTracer value) {
+        waitTracer = Objects.requireNonNull(value, "waitTracer");
         return this;
     }
 

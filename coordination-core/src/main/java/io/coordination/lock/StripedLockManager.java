@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.WaitTracer;
 import io.coordination.runtime.BriefSpin;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SystemScheduler;
@@ -45,6 +46,7 @@ final class StripedLockManager implements DistributedLockManager {
     private final Tickets tickets;
     private final @Nullable Scheduler ownedScheduler;
     private final LockCounters counters;
+    private final @Nullable WaitTracer waitTracer;
     private final Alarm alarm;
     private final EffectRunner runner;
     private final Stripe[] stripes = new Stripe[STRIPE_COUNT];
@@ -68,6 +70,7 @@ final class StripedLockManager implements DistributedLockManager {
         this.optionsKeyResolver = builder.optionsKeyMapper;
         this.maxLease = store.longestLease();
         this.tickets = tickets;
+        this.waitTracer = builder.waitTracer;
         this.guardedLeases = new GuardedLeases(builder.guard);
         Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(time);
         this.ownedScheduler = builder.scheduler != null ? null : scheduler;
@@ -318,7 +321,15 @@ final class StripedLockManager implements DistributedLockManager {
         }
     }
 
-    private Waiter beginAcquisition(Resource resource, LockOptions requestedOptions) {
+    private Waiter beginAcquisition(Resource resource, LockOptions options) {
+        Waiter waiter = enqueue(resource, options);
+        if (waitTracer != null) {
+            waiter.trace(waitTracer);
+        }
+        return waiter;
+    }
+
+    private Waiter enqueue(Resource resource, LockOptions requestedOptions) {
         Objects.requireNonNull(resource, "resource");
         Objects.requireNonNull(requestedOptions, "options");
         LockOptions options = requestedOptions.lease().compareTo(maxLease) > 0
@@ -379,6 +390,7 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private void cancelWait(Waiter waiter) {
+        waiter.onCancelled();
         if (waiter.options.permits() > 1) {
             permits.cancel(waiter);
         } else {

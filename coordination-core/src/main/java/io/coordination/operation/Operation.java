@@ -256,6 +256,10 @@ public final class Operation<T extends @Nullable Object> {
         return body.run(context);
     }
 
+    OperationBody<?> body() {
+        return body;
+    }
+
     boolean isAsync() {
         return isAsync;
     }

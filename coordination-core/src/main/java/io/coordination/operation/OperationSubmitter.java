@@ -5,6 +5,7 @@ import io.coordination.lock.LockSet;
 import io.coordination.operation.Admission.Refused;
 import io.coordination.operation.OperationRejectedException.Reason;
 import io.coordination.operation.OperationSurroundings.Surrounding;
+import io.coordination.operation.internal.WorksForOperation;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.time.Moment;
 import java.time.Duration;
@@ -53,7 +54,8 @@ record OperationSubmitter(
 
     private Surrounding captureContext(String id, Operation<?> operation) {
         try {
-            return surroundings.of(id, operation);
+            return surroundings.of(
+                    operation.body() instanceof WorksForOperation<?> other ? other.operationId() : id, operation);
         } catch (RuntimeException | Error failure) {
             log.error("Failed to capture the context for operation {}; it runs without one", id, failure);
             return Surrounding.NONE;

@@ -12,6 +12,7 @@ import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.SyncMessage.Range;
 import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.channel.Body;
+import io.coordination.work.internal.Headers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,10 @@ final class SyncSamples {
                         "t",
                         Body.of(new byte[0]),
                         Guarantee.ACCEPTED));
+        samples.put(
+                "published, with headers",
+                published(new MessageId(BOX_A, 2), List.of(), Guarantee.ACCEPTED)
+                        .withHeaders(Headers.of(Map.of("coordination-type", "Sold", "tenant", "Süd", "x", ""))));
         samples.put("digest, begins", new Digest(BOX_B.incarnation(), 1, Phase.JOINING, List.of()));
         samples.put(
                 "digest, takes part",

@@ -55,6 +55,7 @@ class SyncWireVersionTests {
                         SyncWriter.RESEND_REQUEST,
                         SyncWriter.FORGOTTEN,
                         SyncWriter.CUT_REQUEST,
-                        SyncWriter.CUT_PART);
+                        SyncWriter.CUT_PART,
+                        SyncWriter.PUBLISHED_WITH_HEADERS);
     }
 }

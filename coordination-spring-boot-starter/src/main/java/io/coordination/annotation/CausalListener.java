@@ -17,8 +17,7 @@ import org.springframework.core.annotation.AliasFor;
  * }</pre>
  *
  * <p>The method takes the payload, or a {@link io.coordination.causal.ReceivedMessage} of the payload, or both, and
- * returns void. The payload is read as the declared parameter type, including generics, regardless of the type that was
- * published.
+ * returns void. The payload is read as the declared parameter type, including generics. The {@linkplain io.coordination.causal.MessageType name of that type} selects the messages that the method gets.
  *
  * <p>Returning acknowledges the message. If the method throws, the message is redelivered after a delay, and dependent
  * messages wait. Once the {@link #attempts()} are exhausted, the message becomes a dead letter. A handled message may
@@ -75,7 +74,7 @@ public @interface CausalListener {
 
     /**
      * {@return whether each message is handled once for the whole application, by a single instance} The method runs in
-     * the same transaction that records the message as handled. The topic must be durable. In this mode,
+     * the same transaction that records the message as handled. The listener makes its topic durable. In this mode,
      * {@link #concurrency()} defaults to 4 per instance and {@link #attempts()} defaults to 35, which take about 15
      * minutes.
      */

@@ -15,14 +15,14 @@ final class CommitTimestamps implements TransactionSynchronization {
 
     private static final int MAX_KEYS_PER_STATEMENT = 1_024;
 
-    private final DurableTables tables;
+    private final String log;
     private final CallersTransaction statements;
     private final ThreadTransaction transaction;
     private final List<String> unstampedKeys = new ArrayList<>();
     private final Map<String, Runnable> callbacksByTopic = new HashMap<>();
 
     private CommitTimestamps(DurableTables tables, CallersTransaction statements, ThreadTransaction transaction) {
-        this.tables = tables;
+        this.log = tables.location.qualify(tables.log);
         this.statements = statements;
         this.transaction = transaction;
     }
@@ -57,7 +57,7 @@ final class CommitTimestamps implements TransactionSynchronization {
                 Dialect dialect = Dialect.of(jdbc);
                 return dialect.updateInCallersTransaction(
                         jdbc,
-                        new Sql("update " + dialect.tableReferenceById(tables.log) + " set committed_at = ")
+                        new Sql("update " + dialect.tableReferenceById(log) + " set committed_at = ")
                                 .add(dialect.statementTime())
                                 .add(" where ")
                                 .add(dialect.in("id", batch)));
@@ -68,7 +68,7 @@ final class CommitTimestamps implements TransactionSynchronization {
 
     private boolean isStored(String key) {
         return !statements
-                .runInside(jdbc -> jdbc.queryForList("select id from " + tables.log + " where id = ?", key))
+                .runInside(jdbc -> jdbc.queryForList("select id from " + log + " where id = ?", key))
                 .isEmpty();
     }
 

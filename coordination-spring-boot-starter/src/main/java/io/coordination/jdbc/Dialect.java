@@ -265,7 +265,12 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
         }
     }
 
-    // ---- fenced locks
+    // ---- tenants
+
+    /** Returns a query for a text that differs between servers, or null if only the URL identifies a database. */
+    default @Nullable String serverIdentityQuery() {
+        return null;
+    }
 
     /** Returns the name of a table together with the schema in which the connection finds it. */
     default String qualify(JdbcOperations jdbc, String table) {
@@ -289,6 +294,8 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
             return false;
         }
     }
+
+    // ---- fenced locks
 
     /**
      * Raises several marks in one statement outside any transaction, without waiting for locked rows. Returns the ids

@@ -2,7 +2,6 @@ package io.coordination.jdbc;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
-import io.coordination.channel.Body;
 import io.coordination.durable.Cursor;
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.ListenerName;
@@ -10,6 +9,7 @@ import io.coordination.durable.LogEntry;
 import io.coordination.durable.LogEntry.Redelivery;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.work.internal.Headers;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * The names, ids and connections of the tables for durable topics. Ids are digests that include the application and the
@@ -30,8 +30,6 @@ final class DurableTables {
     /** The prefix of a redelivery's id in the log. It is followed by the id of the dead letter. */
     static final String REDELIVERY_PREFIX = "again:";
 
-    static final String ENTRY_COLUMNS =
-            "l.log_position, l.sender, l.message_number, l.payload, l.id, l.listener, l.node";
     static final String LOG_COLUMNS = "id, topic_id, log_position, committed_at, sender, message_number, payload";
     static final String CURSOR_COLUMNS = "id, scope_id, kind, topic, listener, node, log_position, seen_at";
 
@@ -44,6 +42,8 @@ final class DurableTables {
     final String key;
     final String deadLetter;
     final String scope;
+    final HeadersColumn headers;
+    final TableLocation location;
 
     private final FeatureTables featureTables;
     private final AutoCommitRunner shortRunner;
@@ -56,10 +56,27 @@ final class DurableTables {
         delivery = outbox.name() + "_delivery";
         key = outbox.name() + "_key";
         deadLetter = outbox.name() + "_dead_letter";
-        scope = TableFormat.digest(List.of(outbox.application(), cluster)).substring(0, 32);
+        scope = scopeOf(outbox, cluster);
         featureTables = FeatureTables.of(outbox);
         shortRunner = new AutoCommitRunner(connections, TIMEOUT, featureTables);
         bulkRunner = new AutoCommitRunner(applicationDataSource, BULK_TIMEOUT, featureTables);
+        headers = new HeadersColumn(shortRunner, List.of(log, deadLetter));
+        location = new TableLocation(shortRunner, log);
+    }
+
+    /** Returns the columns that {@link #mapLogEntry} reads, of the log with the alias {@code l}. */
+    String entryColumns() {
+        return "l.log_position, l.sender, l.message_number, l.payload, l.id, l.listener, l.node, " + headers.select();
+    }
+
+    /** Finds out about the column of headers first, because that takes a connection of its own. */
+    private <T> T run(AutoCommitRunner runner, Purpose purpose, Function<JdbcTemplate, T> statements) {
+        boolean unused = headers.exists();
+        return runner.run(purpose, statements);
+    }
+
+    static String scopeOf(OutboxTable outbox, String cluster) {
+        return TableFormat.digest(List.of(outbox.application(), cluster)).substring(0, 32);
     }
 
     String id(String... parts) {
@@ -100,12 +117,15 @@ final class DurableTables {
      */
     Optional<String> findProblem() {
         try {
-            return shortRunner.run(jdbc -> {
+            boolean unused = shortRunner.run(jdbc -> {
                 Dialect.of(jdbc).requireLockSupport(jdbc);
                 Stream.of(log, cursor, delivery, key, deadLetter)
                         .forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0 limit 1"));
-                return Optional.empty();
+                return true;
             });
+            location.prepare();
+            headers.refresh();
+            return Optional.empty();
         } catch (IllegalStateException unsupported) {
             return Optional.of(String.valueOf(unsupported.getMessage()));
         } catch (DataAccessException failure) {
@@ -123,18 +143,24 @@ final class DurableTables {
     }
 
     <T> T inTransaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        return shortRunner.run(
-                purpose, jdbc -> Statements.runInTransaction(jdbc, dialect -> dialect.beginStatements(commit), body));
+        return run(
+                shortRunner,
+                purpose,
+                jdbc -> Statements.runInTransaction(jdbc, dialect -> dialect.beginStatements(commit), body));
     }
 
     /** Runs a transaction that may change millions of rows. */
     <T> T runInBulkTransaction(Function<Statements, T> body) {
-        return bulkRunner.run(jdbc -> Statements.runInTransaction(jdbc, Dialect::beginBulkStatements, body));
+        return run(
+                bulkRunner,
+                Purpose.OTHER,
+                jdbc -> Statements.runInTransaction(jdbc, Dialect::beginBulkStatements, body));
     }
 
     /** Runs statements that do not need a shared transaction. */
     <T> T runWithoutTransaction(Function<Statements, T> body) {
-        return shortRunner.run(jdbc -> Statements.runWithoutTransaction(jdbc, Commit.MAY_BE_LOST, body));
+        return run(
+                shortRunner, Purpose.OTHER, jdbc -> Statements.runWithoutTransaction(jdbc, Commit.MAY_BE_LOST, body));
     }
 
     /** Reads the position of a cursor, and locks its row. */
@@ -189,22 +215,27 @@ final class DurableTables {
         });
     }
 
-    /** Returns a statement that adds a message to the log, without assigning it a position. */
-    Sql appendSql(
-            Dialect dialect,
-            String id,
-            String topic,
-            MessageId message,
-            Body payload,
-            @Nullable Redelivery redelivery) {
-        return new Sql(
-                        "insert into " + log + " (" + LOG_COLUMNS + (redelivery == null ? "" : ", listener, node")
-                                + ") values (?, ?, 0, ",
-                        id,
-                        topicId(topic))
+    /**
+     * Returns a statement that adds an entry to the log, without assigning it a position.
+     *
+     * @param table the name of the log on the statement's connection
+     */
+    Sql appendSql(Dialect dialect, String table, String id, String topic, LogEntry entry) {
+        Redelivery redelivery = entry.redelivery();
+        Sql values = new Sql("?, ?, 0, ", id, topicId(topic))
                 .add(dialect.statementTime())
-                .add(", ?, ?, ?", message.sender().toString(), message.number(), JdbcOutbox.encode(payload))
-                .add(redelivery == null ? new Sql(")") : new Sql(", ?, ?)", redelivery.listener(), redelivery.node()));
+                .add(
+                        ", ?, ?, ?",
+                        entry.id().sender().toString(),
+                        entry.id().number(),
+                        JdbcOutbox.encode(entry.payload()));
+        return redelivery == null
+                ? headers.insert(table, LOG_COLUMNS, values, entry.headers())
+                : headers.insert(
+                        table,
+                        LOG_COLUMNS + ", listener, node",
+                        values.add(", ?, ?", redelivery.listener(), redelivery.node()),
+                        entry.headers());
     }
 
     /** Returns a statement that deletes rows by id. */
@@ -220,7 +251,7 @@ final class DurableTables {
         return row.getString(1);
     }
 
-    /** Reads {@link #ENTRY_COLUMNS}. */
+    /** Reads {@link #entryColumns}. */
     static LogEntry mapLogEntry(ResultSet row, int index) throws SQLException {
         String listener = row.getString(6);
         return new LogEntry(
@@ -230,6 +261,7 @@ final class DurableTables {
                 listener == null
                         ? null
                         : new Redelivery(
-                                row.getString(5).substring(REDELIVERY_PREFIX.length()), listener, row.getString(7)));
+                                row.getString(5).substring(REDELIVERY_PREFIX.length()), listener, row.getString(7)),
+                Headers.fromBase64(row.getString(8)));
     }
 }

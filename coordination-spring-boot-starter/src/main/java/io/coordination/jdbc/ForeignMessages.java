@@ -3,7 +3,7 @@ package io.coordination.jdbc;
 import io.coordination.ProcessId;
 import io.coordination.causal.Envelope;
 import io.coordination.causal.MessageId;
-import io.coordination.channel.Body;
+import io.coordination.durable.LogEntry;
 import io.coordination.jdbc.Dialect.Commit;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +51,8 @@ final class ForeignMessages {
         });
     }
 
-    boolean accept(String topic, ProcessId sender, MessageId id, Body payload) {
+    boolean accept(String topic, ProcessId sender, LogEntry entry) {
+        MessageId id = entry.id();
         boolean isDurable = Envelope.isDurable(id);
         if (isDurable && tables.runWithoutTransaction(statements -> readMark(statements, "", sender.toString())) >= 0) {
             return false;
@@ -69,7 +70,7 @@ final class ForeignMessages {
                     if (readMark(statements, topic, id.sender().toString()) < id.number()
                             && keys.stream().noneMatch(outbox.keys::isLogged)) {
                         statements.execute(tables.appendSql(
-                                statements.dialect, tables.id(topic, id.toString()), topic, id, payload, null));
+                                statements.dialect, tables.log, tables.id(topic, id.toString()), topic, entry));
                         storeMark(statements, "SENDER", topic, id.sender().toString(), id.number());
                     }
                     return true;
@@ -105,6 +106,7 @@ final class ForeignMessages {
     private void adopt(Statements statements, ProcessId owner, OutboxBacklog backlog, Set<String> logOnlyTopics) {
         String table = outbox.table.name();
         String sender = backlog.sender();
+        String headers = outbox.headers.exists() && tables.headers.exists() ? ", headers" : "";
         long mark = sender == null ? -1 : readMark(statements, backlog.topic(), sender);
         Sql rows = unloggedCondition(owner)
                 .add(" and topic = ? and ", backlog.topic())
@@ -113,11 +115,12 @@ final class ForeignMessages {
                                 ? new Sql("sender is null")
                                 : new Sql("sender = ? and message_number <= ?", sender, backlog.highestNumber()));
         statements.execute(new Sql(
-                        "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") select id, ?, 0, ",
+                        "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + headers
+                                + ") select id, ?, 0, ",
                         tables.topicId(backlog.topic()))
                 .add(statements.dialect.statementTime())
-                .add(", coalesce(sender, owner), coalesce(message_number, greatest(written_at, 1)), payload from "
-                        + table + " where ")
+                .add(", coalesce(sender, owner), coalesce(message_number, greatest(written_at, 1)), payload" + headers
+                        + " from " + table + " where ")
                 .add(rows)
                 .add(" and coalesce(message_number, 0) > ?", mark));
         // The owner may still be running and may have committed more messages in the meantime

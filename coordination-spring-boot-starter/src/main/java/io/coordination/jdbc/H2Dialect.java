@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import java.sql.Connection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -40,6 +41,11 @@ record H2Dialect() implements Dialect {
                     "Locks do not work on H2 with MODE=Oracle, which treats an empty string as null."
                             + " Use locks local to this JVM, which is enough for tests: coordination.store=local.");
         }
+    }
+
+    @Override
+    public String qualify(JdbcOperations jdbc, String table) {
+        return '"' + String.valueOf(jdbc.execute(Connection::getSchema)).replace("\"", "\"\"") + "\"." + table;
     }
 
     @Override

@@ -41,11 +41,15 @@ final class HighWaterMarks {
 
     private final CallersTransaction transaction;
     private final Layout layout;
+    private final TableLocation location;
+    private volatile boolean hasTriedToLocate;
     private volatile @Nullable TableFormat format;
 
     private HighWaterMarks(DataSource dataSource, Layout layout) {
         this.transaction = new CallersTransaction(dataSource, layout.table());
         this.layout = layout;
+        this.location = new TableLocation(
+                new AutoCommitRunner(dataSource, NetworkTimeout.DEFAULT_TIMEOUT, layout.table()), table());
     }
 
     static List<HighWaterMarks> forDataSources(Collection<DataSource> dataSources, Layout layout) {
@@ -87,6 +91,25 @@ final class HighWaterMarks {
         return layout.table().name();
     }
 
+    /** Finds the table for {@link #raiseInSharedSchema} while the caller holds no connection yet. */
+    void locate() {
+        if (!hasTriedToLocate) {
+            try {
+                location.prepare();
+            } catch (DataAccessException | IllegalStateException failure) {
+                // Raising a number tries again and reports the failure, if its transaction uses this data source
+            }
+            hasTriedToLocate = true;
+        }
+    }
+
+    /** Like {@link #raise}, but ignores a tenant's schema. Only a tenant with a database of its own has a table of its own. */
+    @Nullable
+    HighWaterMarkUpdate raiseInSharedSchema(List<String> key, long number, String errorPrefix) {
+        return raise(
+                jdbc -> location.isReachedBy(jdbc) ? location.qualify(table()) : table(), key, number, errorPrefix);
+    }
+
     /**
      * Stores a number if the comparison with the stored number allows it, and then watches the transaction.
      *
@@ -97,6 +120,11 @@ final class HighWaterMarks {
      */
     @Nullable
     HighWaterMarkUpdate raise(List<String> key, long number, String errorPrefix) {
+        return raise(jdbc -> table(), key, number, errorPrefix);
+    }
+
+    private @Nullable HighWaterMarkUpdate raise(
+            Function<JdbcTemplate, String> tableName, List<String> key, long number, String errorPrefix) {
         ThreadTransaction open = transaction.find();
         if (open == null) {
             String reason = ThreadTransaction.open() != null
@@ -105,8 +133,9 @@ final class HighWaterMarks {
             throw new IllegalStateException(errorPrefix + ": " + reason + ". " + layout.advice());
         }
         try {
-            HighWaterMarkUpdate update = run(jdbc ->
-                    format(jdbc).toUpdate(table(), layout.keys(), key, layout.number(), number, layout.comparison()));
+            String table = run(tableName);
+            HighWaterMarkUpdate update = run(jdbc -> format(jdbc, table)
+                    .toUpdate(table, layout.keys(), key, layout.number(), number, layout.comparison()));
             if (!run(jdbc -> format(jdbc).dialect().raiseHighWaterMark(jdbc, update))) {
                 return null;
             }
@@ -128,7 +157,7 @@ final class HighWaterMarks {
      */
     void confirmWithCommit(HighWaterMarkUpdate update) {
         Sql confirmation = new Sql(
-                "update %1$s set %2$s = %2$s where id = ? and %2$s >= ?".formatted(table(), layout.number()),
+                "update %1$s set %2$s = %2$s where id = ? and %2$s >= ?".formatted(update.table(), layout.number()),
                 update.id(),
                 update.number());
         transaction.require().beforeCommit(() -> {
@@ -157,9 +186,13 @@ final class HighWaterMarks {
     }
 
     TableFormat format(JdbcTemplate jdbc) {
+        return format(jdbc, table());
+    }
+
+    private TableFormat format(JdbcTemplate jdbc, String table) {
         TableFormat tableFormat = format;
         if (tableFormat == null) {
-            tableFormat = TableFormat.of(jdbc, table(), layout.application());
+            tableFormat = TableFormat.of(jdbc, table, layout.application());
             format = tableFormat;
         }
         return tableFormat;

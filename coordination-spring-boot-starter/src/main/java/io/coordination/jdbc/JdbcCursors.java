@@ -38,6 +38,7 @@ final class JdbcCursors implements Cursors {
 
     @Override
     public List<TopicProgress> queryProgress(String node, Collection<ListenerName> listeners) {
+        tables.headers.refresh();
         List<String> ids =
                 listeners.stream().map(listener -> tables.id(listener, node)).toList();
         List<CursorRow> cursorRows = tables.runWithoutTransaction(statements -> {

@@ -8,6 +8,7 @@ import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.work.internal.Headers;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -53,7 +54,7 @@ final class JdbcDeadLetters implements DeadLetterStore {
     @Override
     public boolean replaceDelivery(long position, StoredDeadLetter letter) {
         Sql delete = JdbcDeliveries.delete(
-                tables, tables.id(new ListenerName(letter.topic(), letter.listener()), ""), position);
+                tables.delivery, tables.id(new ListenerName(letter.topic(), letter.listener()), ""), position);
         return deleteAndThen(delete, statements -> insert(statements, letter));
     }
 
@@ -69,20 +70,23 @@ final class JdbcDeadLetters implements DeadLetterStore {
     }
 
     private void insert(Statements statements, StoredDeadLetter letter) {
-        statements.execute(new Sql(
-                "insert into " + tables.deadLetter + " (scope_id, " + COLUMNS
-                        + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                tables.scope,
-                letter.id(),
-                letter.topic(),
-                letter.listener(),
-                letter.node(),
-                letter.message().sender().toString(),
-                letter.message().number(),
-                JdbcOutbox.encode(letter.payload()),
-                letter.attempts(),
-                sanitize(statements, letter.error()),
-                ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt())));
+        statements.execute(tables.headers.insert(
+                tables.deadLetter,
+                "scope_id, " + COLUMNS,
+                new Sql(
+                        "?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?",
+                        tables.scope,
+                        letter.id(),
+                        letter.topic(),
+                        letter.listener(),
+                        letter.node(),
+                        letter.message().sender().toString(),
+                        letter.message().number(),
+                        JdbcOutbox.encode(letter.payload()),
+                        letter.attempts(),
+                        sanitize(statements, letter.error()),
+                        ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt())),
+                letter.headers()));
     }
 
     /**
@@ -95,7 +99,7 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public List<StoredDeadLetter> find(Filter filter, int maximum) {
-        Sql sql = new Sql("select " + COLUMNS + fromClause, tables.scope);
+        Sql sql = new Sql("select " + COLUMNS + ", " + tables.headers.select() + fromClause, tables.scope);
         if (filter.id() != null) {
             sql.add(" and id = ?", filter.id().replace('\0', ' '));
         }
@@ -122,7 +126,8 @@ final class JdbcDeadLetters implements DeadLetterStore {
                 JdbcOutbox.decode(row.getString(7)),
                 row.getInt(8),
                 row.getString(9),
-                Instant.EPOCH.plus(row.getLong(10), ChronoUnit.MICROS));
+                Instant.EPOCH.plus(row.getLong(10), ChronoUnit.MICROS),
+                Headers.fromBase64(row.getString(11)));
     }
 
     @Override
@@ -158,11 +163,15 @@ final class JdbcDeadLetters implements DeadLetterStore {
     private void addToLog(Statements statements, StoredDeadLetter letter, String node) {
         statements.execute(tables.appendSql(
                 statements.dialect,
+                tables.log,
                 DurableTables.REDELIVERY_PREFIX + letter.id(),
                 letter.topic(),
-                letter.message(),
-                letter.payload(),
-                new LogEntry.Redelivery(letter.id(), letter.listener(), node)));
+                new LogEntry(
+                        0,
+                        letter.message(),
+                        letter.payload(),
+                        new LogEntry.Redelivery(letter.id(), letter.listener(), node),
+                        Headers.of(letter.headers()))));
     }
 
     @Override

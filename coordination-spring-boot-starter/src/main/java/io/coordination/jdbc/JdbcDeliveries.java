@@ -58,7 +58,7 @@ final class JdbcDeliveries implements Deliveries {
     @Override
     public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
             throws Exception {
-        Sql delete = delete(tables, tables.id(listener, ""), position);
+        Sql delete = delete(tables.location.qualify(tables.delivery), tables.id(listener, ""), position);
         try {
             return ListenerTransaction.of(call)
                     .execute(
@@ -69,6 +69,7 @@ final class JdbcDeliveries implements Deliveries {
                                 requireTransaction(listener).watch();
                                 applyNetworkTimeout(timeout.plus(COMMIT_ALLOWANCE));
                                 callListener.run();
+                                requireReached(listener);
                                 boolean isOurs = transaction.requireWithCommit(
                                                 delete,
                                                 CallersTransaction.Planning.EACH_TIME,
@@ -111,6 +112,14 @@ final class JdbcDeliveries implements Deliveries {
         });
     }
 
+    /** In another database, the delivery would seem to be handled by another instance, and return forever. */
+    private void requireReached(ListenerName listener) {
+        if (!transaction.runInside(tables.location::isReachedBy)) {
+            throw new IllegalStateException("The transaction of the listener \"" + listener.name()
+                    + "\" cannot record its message: " + tables.location.describeUnreached());
+        }
+    }
+
     private ThreadTransaction requireTransaction(ListenerName listener) {
         ThreadTransaction open = transaction.find();
         if (open == null) {
@@ -122,9 +131,8 @@ final class JdbcDeliveries implements Deliveries {
         return open;
     }
 
-    static Sql delete(DurableTables tables, String listenerId, long position) {
-        return new Sql(
-                "delete from " + tables.delivery + " where listener_id = ? and log_position = ?", listenerId, position);
+    static Sql delete(String table, String listenerId, long position) {
+        return new Sql("delete from " + table + " where listener_id = ? and log_position = ?", listenerId, position);
     }
 
     @Override

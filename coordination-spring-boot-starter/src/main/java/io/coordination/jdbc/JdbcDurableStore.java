@@ -2,8 +2,11 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.durable.DurableStore;
+import io.coordination.jdbc.internal.schema.Catalog;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -22,6 +25,7 @@ public final class JdbcDurableStore implements AutoCloseable {
     /** The classpath location of the script that creates the tables. */
     public static final String SCRIPT = "io/coordination/jdbc/durable.sql";
 
+    private final JdbcOutbox outbox;
     private final DedicatedConnections connections;
     private final DurableTables tables;
     private final DurableStore store;
@@ -35,6 +39,7 @@ public final class JdbcDurableStore implements AutoCloseable {
      */
     public JdbcDurableStore(
             JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactionManager) {
+        this.outbox = outbox;
         DataSource dataSource = outbox.transaction.dataSource();
         connections = DedicatedConnections.forMessages(dataSource, outbox.table);
         tables = new DurableTables(outbox.table, cluster, dataSource, connections);
@@ -42,7 +47,8 @@ public final class JdbcDurableStore implements AutoCloseable {
                 new JdbcTopicLog(tables, outbox),
                 new JdbcCursors(tables),
                 new JdbcDeliveries(tables, outbox.transaction, transactionManager),
-                new JdbcDeadLetters(tables));
+                new JdbcDeadLetters(tables),
+                new JdbcListenerTypes(tables));
     }
 
     /**
@@ -51,6 +57,29 @@ public final class JdbcDurableStore implements AutoCloseable {
      */
     public Optional<String> findProblem() {
         return tables.findProblem();
+    }
+
+    /**
+     * {@return the reason why headers cannot be stored, with a remedy, or empty if they can} Throws an exception if the
+     * database does not respond.
+     */
+    public Optional<String> findHeadersProblem() {
+        return Stream.of(outbox.headers, tables.headers)
+                .filter(column -> !column.exists())
+                .map(HeadersColumn::describeMissing)
+                .findFirst();
+    }
+
+    /** {@return the topics that have a registered listener} Empty if the tables are missing. Blocks for a connection of the pool. */
+    public static Set<String> findTopicsWithListeners(DataSource dataSource, OutboxTable table, String cluster) {
+        String cursors = table.name() + "_cursor";
+        return new AutoCommitRunner(dataSource, NetworkTimeout.DEFAULT_TIMEOUT)
+                .run(jdbc -> !Catalog.hasTable(jdbc, cursors)
+                        ? Set.of()
+                        : Set.copyOf(jdbc.queryForList(
+                                "select topic from " + cursors + " where scope_id = ? and kind in ('ONCE', 'EACH')",
+                                String.class,
+                                DurableTables.scopeOf(table, cluster))));
     }
 
     /** {@return the store interfaces backed by these tables} */

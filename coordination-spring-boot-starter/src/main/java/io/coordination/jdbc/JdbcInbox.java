@@ -6,6 +6,7 @@ import io.coordination.TransactionAbortedException;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.Inbox.Handling;
 import io.coordination.causal.MessageId;
+import io.coordination.causal.internal.HandlerInvocation;
 import io.coordination.jdbc.internal.transaction.ListenerTransaction;
 import java.util.Collection;
 import java.util.List;
@@ -103,15 +104,21 @@ public final class JdbcInbox implements Inbox {
     @Override
     public boolean handleOnce(String subscriber, MessageId message, Handling handling) throws Exception {
         List<String> key = List.of(receiver, subscriber, message.sender().toString());
+        // A listener runs in the context of its message, which may select a tenant's schema
+        boolean isListener = handling instanceof HandlerInvocation;
+        if (isListener) {
+            highWaterMarks.forEach(HighWaterMarks::locate);
+        }
         try {
             boolean handled = ListenerTransaction.of(handling)
                     .execute(transactionManager, propagation(), handling, (status, listener) -> {
                         // Raise the number first, so that another process with this node id waits here
                         HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(highWaterMarks);
-                        HighWaterMarkUpdate update = marks.raise(
-                                key,
-                                message.number(),
-                                "The message " + message + " cannot be handled exactly once by \"" + subscriber + "\"");
+                        String errorPrefix =
+                                "The message " + message + " cannot be handled exactly once by \"" + subscriber + "\"";
+                        HighWaterMarkUpdate update = isListener
+                                ? marks.raiseInSharedSchema(key, message.number(), errorPrefix)
+                                : marks.raise(key, message.number(), errorPrefix);
                         if (update == null) {
                             return false;
                         }

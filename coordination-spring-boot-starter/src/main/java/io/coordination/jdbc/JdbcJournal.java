@@ -14,6 +14,7 @@ import io.coordination.journal.Progress;
 import io.coordination.journal.StoredStep;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.Workers;
+import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -21,9 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -39,12 +44,18 @@ import org.springframework.transaction.PlatformTransactionManager;
 @Internal
 public final class JdbcJournal implements Journal, AutoCloseable {
 
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+
     private static final int BATCH_SIZE = 200;
     private static final int READ_BATCH_SIZE = 32;
 
     /** A batch of large values must fit into one MariaDB packet. */
     private static final int MAX_BATCH_BYTES = 8 << 20;
 
+    /** An escaped character takes up to three times its size in UTF-8. */
+    private static final int ESCAPE_FACTOR = 3;
+
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final DedicatedConnections connections;
     private final CallersTransaction transaction;
 
@@ -89,7 +100,8 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         changes = new JournalChanges(tables, settings.retention());
         queries = new JournalQueries(tables);
         Executor workers = Workers.onDemand("coordination-journal");
-        int size = Math.min(BATCH_SIZE, MAX_BATCH_BYTES / settings.maximumSize());
+        int size = Math.min(
+                BATCH_SIZE, MAX_BATCH_BYTES / (ESCAPE_FACTOR * settings.maximumSize() + 4 * Headers.MAX_BYTES));
         renewals = new RequestBatcher<>(workers, Integer.MAX_VALUE, batch -> {
             Set.copyOf(batch).forEach(lease -> changes.renew(lease.getKey(), lease.getValue()));
             return lease -> true;
@@ -123,6 +135,15 @@ public final class JdbcJournal implements Journal, AutoCloseable {
      */
     public void check() {
         tables.verifySchema();
+    }
+
+    /**
+     * {@return the number of open operations without a live owner, by name} Empty if the tables are missing. Needs no
+     * journal, and blocks for a connection of the pool.
+     */
+    public static Map<String, Long> findAbandoned(DataSource dataSource, JournalTable table) {
+        JournalTables tables = new JournalTables(table, "", dataSource);
+        return new JournalQueries(tables).countAbandoned();
     }
 
     @Override
@@ -167,7 +188,18 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     @Override
     public @Nullable Transaction transaction() {
-        return JournalTransaction.current(transaction, inserts);
+        return JournalTransaction.current(transaction, inserts, this::isReachedBy);
+    }
+
+    private boolean isReachedBy(JdbcTemplate caller) {
+        boolean isReached = tables.location.isReachedBy(caller);
+        if (!isReached && hasWarned.compareAndSet(false, true)) {
+            log.warn(
+                    "A durable operation records its success after its transaction instead of with it, so a crash in"
+                            + " between undoes the committed work. The reason is that {}",
+                    tables.location.describeUnreached());
+        }
+        return isReached;
     }
 
     @Override

@@ -86,7 +86,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
                 ? List.of()
                 : statements.query(
                         firstDeliveriesQuery(claimed, deliveriesPerKey),
-                        (row, index) -> Map.entry(row.getString(8), DurableTables.mapLogEntry(row, index)));
+                        (row, index) -> Map.entry(row.getString(9), DurableTables.mapLogEntry(row, index)));
         statements.send();
         existingKeys.addAll(existing);
         return new StoredKeys(
@@ -104,7 +104,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
                 key -> new Sql("select key_id, log_position from " + tables.delivery + " where key_id = ")
                         .add(key)
                         .add(" order by key_id, log_position limit ?", maximum));
-        return new Sql("select " + DurableTables.ENTRY_COLUMNS + ", d.key_id from (")
+        return new Sql("select " + tables.entryColumns() + ", d.key_id from (")
                 .add(deliveries)
                 .add(") d ")
                 .add(dialect.indexedJoin(

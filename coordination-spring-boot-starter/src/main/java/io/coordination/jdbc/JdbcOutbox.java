@@ -9,6 +9,7 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.HybridClock;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.Headers;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,7 +44,9 @@ public final class JdbcOutbox implements Outbox {
     final CallersTransaction transaction;
     final OutboxTable table;
     final OutboxKeys keys;
+    final HeadersColumn headers;
 
+    private final TableLocation location;
     private final AutoCommitRunner runner;
     private final TimeSource clock = new SystemTimeSource();
     private final HybridClock hybridClock = new HybridClock();
@@ -65,15 +68,35 @@ public final class JdbcOutbox implements Outbox {
         this.runner = new AutoCommitRunner(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
         this.table = table;
         this.keys = new OutboxKeys(cluster);
+        this.headers = new HeadersColumn(runner, List.of(table.name()));
+        this.location = new TableLocation(runner, table.name());
     }
 
     @Override
     public Row add(ProcessId owner, String topic, Body payload) {
+        return add(owner, topic, payload, Headers.NONE);
+    }
+
+    @Override
+    public Row add(ProcessId owner, String topic, Body payload, Map<String, String> messageHeaders) {
         boolean unusedInTransaction = requireWritable(topic);
-        Row row = new Row(keys.newUnloggedKey(), owner, null, topic, payload);
-        Sql insert = insertStatement(row, nextTimestamp());
-        int unused = translateErrors(() -> transaction.run(jdbc -> jdbc.update(insert.text(), insert.values())));
+        Row row = new Row(keys.newUnloggedKey(), owner, null, topic, payload, messageHeaders);
+        int unused = translateErrors(() -> {
+            Sql insert = insertStatement(row, nextTimestamp());
+            return transaction.run(jdbc -> {
+                requireReached(jdbc, topic);
+                return jdbc.update(insert.text(), insert.values());
+            });
+        });
         return row;
+    }
+
+    /** Throws an exception unless the caller's connection reaches the table that the instances read. */
+    void requireReached(JdbcTemplate caller, String topic) {
+        if (!location.isReachedBy(caller)) {
+            throw new IllegalStateException("A message to the topic \"" + topic
+                    + "\" cannot be written into the outbox: " + location.describeUnreached());
+        }
     }
 
     /**
@@ -106,16 +129,20 @@ public final class JdbcOutbox implements Outbox {
         return hybridClock.next(clock.now().micros());
     }
 
+    /** Returns the insert for a caller's connection. */
     Sql insertStatement(Row row, long writtenAt) {
-        return new Sql(
-                "insert into " + table.name()
-                        + " (id, application, owner, written_at, topic, payload) values (?, ?, ?, ?, ?, ?)",
-                row.key(),
-                table.application(),
-                row.owner().toString(),
-                writtenAt,
-                row.topic(),
-                encode(row.payload()));
+        return headers.insert(
+                location.qualify(table.name()),
+                "id, application, owner, written_at, topic, payload",
+                new Sql(
+                        "?, ?, ?, ?, ?, ?",
+                        row.key(),
+                        table.application(),
+                        row.owner().toString(),
+                        writtenAt,
+                        row.topic(),
+                        encode(row.payload())),
+                row.headers());
     }
 
     static String encode(Body payload) {
@@ -202,6 +229,11 @@ public final class JdbcOutbox implements Outbox {
                 sql.text(),
                 (row, number) -> new Owner(ProcessId.parse(row.getString(1)), row.getLong(2), row.getLong(3)),
                 sql.values())));
+        boolean unused = translateErrors(() -> {
+            location.prepare();
+            headers.refresh();
+            return true;
+        });
         size = owners.stream().mapToLong(Owner::messages).sum();
         return owners.stream().collect(Collectors.toMap(Owner::process, Owner::oldest));
     }
@@ -223,7 +255,8 @@ public final class JdbcOutbox implements Outbox {
 
     @Override
     public List<Row> first(ProcessId owner, int limit) {
-        String sql = "select id, sender, message_number, topic, payload from " + table.name()
+        String sql = "select id, sender, message_number, topic, payload, " + translateErrors(headers::select) + " from "
+                + table.name()
                 + " where owner = ? and application = ?"
                 + " order by case when sender is null then 1 else 0 end, sender, message_number, written_at";
         return translateErrors(() -> runner.run(jdbc -> {
@@ -239,7 +272,8 @@ public final class JdbcOutbox implements Outbox {
                 owner,
                 sender == null ? null : new MessageId(ProcessId.parse(sender), row.getLong(3)),
                 row.getString(4),
-                decode(row.getString(5)));
+                decode(row.getString(5)),
+                Headers.fromBase64(row.getString(6)));
     }
 
     private static IllegalStateException notWritableError(String topic, String reason) {

@@ -9,6 +9,7 @@ import io.coordination.durable.TopicLog;
 import io.coordination.durable.TopicLog.AddedMessage;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.work.internal.Headers;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -34,30 +35,50 @@ final class JdbcTopicLog implements TopicLog {
 
     @Override
     public AddedMessage add(ProcessId owner, String topic, Body payload, Runnable onCommit) {
+        return add(owner, topic, payload, Headers.NONE, onCommit);
+    }
+
+    @Override
+    public AddedMessage add(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
         boolean inTransaction = outbox.requireWritable(topic);
         long number = outbox.nextTimestamp();
-        Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload);
+        Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload, headers);
         MessageId id = new MessageId(owner, number);
-        Function<Statements, Boolean> write = statements -> {
-            statements.execute(outbox.insertStatement(row, number));
-            statements.execute(tables.appendSql(statements.dialect, row.key(), topic, id, payload, null));
-            return true;
-        };
-        boolean unused = outbox.translateErrors(() -> inTransaction
-                ? outbox.transaction.runInside(jdbc -> {
-                    Statements statements = new Statements(jdbc);
-                    boolean written = write.apply(statements);
-                    statements.send();
-                    return written;
-                })
-                : outbox.transaction.runOutside(
-                        jdbc -> Statements.runInTransaction(jdbc, dialect -> List.of("begin"), write)));
+        boolean unused = outbox.translateErrors(() -> {
+            Function<Statements, Boolean> write = prepareWrite(row, new LogEntry(0, id, payload, null, headers));
+            return inTransaction
+                    ? outbox.transaction.runInside(jdbc -> {
+                        outbox.requireReached(jdbc, topic);
+                        Statements statements = new Statements(jdbc);
+                        boolean written = write.apply(statements);
+                        statements.send();
+                        return written;
+                    })
+                    : outbox.transaction.runOutside(jdbc -> {
+                        outbox.requireReached(jdbc, topic);
+                        return Statements.runInTransaction(jdbc, dialect -> List.of("begin"), write);
+                    });
+        });
+
         if (inTransaction) {
             CommitTimestamps.of(tables, outbox.transaction).add(row.key(), topic, onCommit);
         } else {
             onCommit.run();
         }
         return new AddedMessage(row, id);
+    }
+
+    /** Looks up the tables before the caller's connection is taken, because that may need another one. */
+    private Function<Statements, Boolean> prepareWrite(Outbox.Row row, LogEntry entry) {
+        Sql insert = outbox.insertStatement(row, entry.id().number());
+        String log = tables.location.qualify(tables.log);
+        boolean unused = tables.headers.exists();
+        return statements -> {
+            Sql append = tables.appendSql(statements.dialect, log, row.key(), row.topic(), entry);
+            statements.execute(insert);
+            statements.execute(append);
+            return true;
+        };
     }
 
     @Override
@@ -67,7 +88,12 @@ final class JdbcTopicLog implements TopicLog {
 
     @Override
     public boolean accept(String topic, ProcessId sender, MessageId id, Body payload) {
-        return foreignMessages.accept(topic, sender, id, payload);
+        return accept(topic, sender, id, payload, Headers.NONE);
+    }
+
+    @Override
+    public boolean accept(String topic, ProcessId sender, MessageId id, Body payload, Headers headers) {
+        return foreignMessages.accept(topic, sender, new LogEntry(0, id, payload, null, headers));
     }
 
     @Override
@@ -121,7 +147,7 @@ final class JdbcTopicLog implements TopicLog {
 
     static Sql readSql(DurableTables tables, String topic, Sql after, int maximum) {
         return new Sql(
-                        "select " + DurableTables.ENTRY_COLUMNS + " from " + tables.log
+                        "select " + tables.entryColumns() + " from " + tables.log
                                 + " l where l.topic_id = ? and l.log_position > ",
                         tables.topicId(topic))
                 .add(after)

@@ -130,10 +130,10 @@ record JournalInserts(JournalTables tables) {
         }
     }
 
-    /** Returns an insert that fails if the step already has an end record. */
+    /** Returns an insert for a caller's connection, which fails if the step already has an end record. */
     Sql buildEndInsert(End end) {
         return new Sql(
-                "insert into " + endTable() + " values (?, ?, ?, ?)",
+                "insert into " + tables.location.qualify(endTable()) + " values (?, ?, ?, ?)",
                 JournalRows.endValues(end).toArray());
     }
 

@@ -19,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Queries the journal of durable operations. */
 record JournalQueries(JournalTables tables) {
@@ -141,6 +142,23 @@ record JournalQueries(JournalTables tables) {
                             new Journal.Statistics(Set.copyOf(names), row.getLong(1), row.getLong(2), row.getLong(3)));
         });
         return statistics.get(0);
+    }
+
+    Map<String, Long> countAbandoned() {
+        if (!tables.exist()) {
+            return Map.of();
+        }
+        return tables
+                .query(
+                        Purpose.OTHER,
+                        dialect -> new Sql(
+                                "select name, count(*) from " + tables.step + " where " + OPEN_CONDITION
+                                        + " and owner not in (select id from " + tables.owner + " where expires_at > "
+                                        + dialect.now() + ") group by name limit " + PAGE_SIZE,
+                                tables.rows.scope),
+                        (row, index) -> Map.entry(JournalRows.unescape(row.getString(1)), row.getLong(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     List<String> findStuck(int limit) {

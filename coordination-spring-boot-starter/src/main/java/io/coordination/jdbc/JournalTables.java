@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.jdbc.internal.schema.Catalog;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ final class JournalTables {
     final String lock;
     final String owner;
     final JournalRows rows;
+    final TableLocation location;
 
     private final FeatureTables featureTables;
     private final AutoCommitRunner runner;
@@ -33,6 +35,7 @@ final class JournalTables {
         rows = new JournalRows(table.application(), node);
         featureTables = FeatureTables.of(table);
         runner = new AutoCommitRunner(dataSource, TIMEOUT, featureTables);
+        location = new TableLocation(runner, end);
     }
 
     /**
@@ -56,6 +59,10 @@ final class JournalTables {
                 purpose, Commit.MAY_BE_LOST, statements -> statements.query(sql.apply(statements.dialect), mapper));
     }
 
+    boolean exist() {
+        return runner.run(jdbc -> Catalog.hasTable(jdbc, step));
+    }
+
     /** Throws {@link IllegalStateException} if a table is missing, or the database is not supported. */
     void verifySchema() {
         try {
@@ -71,6 +78,7 @@ final class JournalTables {
                         .forEach(table -> jdbc.execute("select id from " + table + " where id = ''"));
                 return true;
             });
+            location.prepare();
         } catch (DataAccessException failure) {
             throw featureTables.translateFailure(failure, "durable operations cannot run: ");
         }

@@ -5,8 +5,10 @@ import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.journal.End;
 import io.coordination.journal.Journal;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The calling thread's transaction, as seen by the journal. */
 final class JournalTransaction implements Journal.Transaction {
@@ -14,35 +16,40 @@ final class JournalTransaction implements Journal.Transaction {
     private final ThreadTransaction transaction;
     private final CallersTransaction statements;
     private final JournalInserts inserts;
-    private final boolean canWrite;
+    private final boolean isOnDataSource;
+    private final Predicate<JdbcTemplate> reachesJournal;
     private final TransactionOutcome outcome;
 
     private JournalTransaction(
-            ThreadTransaction transaction, boolean canWrite, CallersTransaction statements, JournalInserts inserts) {
+            ThreadTransaction transaction,
+            boolean isOnDataSource,
+            CallersTransaction statements,
+            JournalInserts inserts,
+            Predicate<JdbcTemplate> reachesJournal) {
         this.transaction = transaction;
-        this.canWrite = canWrite;
+        this.isOnDataSource = isOnDataSource;
+        this.reachesJournal = reachesJournal;
         this.statements = statements;
         this.inserts = inserts;
         this.outcome = TransactionOutcome.track(transaction);
     }
 
-    /**
-     * Returns the current thread's transaction, or null if none is open. On a routing data source, the transaction may
-     * run on a tenant's database, where other instances would not find the operation's end record.
-     */
-    static @Nullable JournalTransaction current(CallersTransaction statements, JournalInserts inserts) {
+    /** Returns the current thread's transaction, or null if none is open. */
+    static @Nullable JournalTransaction current(
+            CallersTransaction statements, JournalInserts inserts, Predicate<JdbcTemplate> reachesJournal) {
         ThreadTransaction innermost = ThreadTransaction.open();
         if (innermost == null) {
             return null;
         }
-        ThreadTransaction writable =
-                innermost.isReadOnly() || KnownDataSources.isRouted(statements.dataSource()) ? null : statements.find();
-        return new JournalTransaction(writable == null ? innermost : writable, writable != null, statements, inserts);
+        ThreadTransaction writable = innermost.isReadOnly() ? null : statements.find();
+        return new JournalTransaction(
+                writable == null ? innermost : writable, writable != null, statements, inserts, reachesJournal);
     }
 
+    /** The transaction may run on a tenant's database, where other instances would not find the end record. */
     @Override
     public boolean canWrite() {
-        return canWrite;
+        return isOnDataSource && statements.runInside(reachesJournal::test);
     }
 
     @Override
@@ -95,6 +102,6 @@ final class JournalTransaction implements Journal.Transaction {
 
     @Override
     public boolean isCurrent() {
-        return transaction == (canWrite ? statements.find() : ThreadTransaction.open());
+        return transaction == (isOnDataSource ? statements.find() : ThreadTransaction.open());
     }
 }

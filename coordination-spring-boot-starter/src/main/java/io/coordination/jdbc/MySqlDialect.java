@@ -38,7 +38,10 @@ record MySqlDialect() implements Dialect {
     public @Nullable String characterSet(JdbcOperations jdbc, String table) {
         int dot = table.indexOf('.');
         return jdbc.queryForObject(
-                CHARACTER_SET_QUERY, String.class, table.substring(0, Math.max(0, dot)), table.substring(dot + 1));
+                CHARACTER_SET_QUERY,
+                String.class,
+                table.substring(0, Math.max(0, dot)).replace("`", ""),
+                table.substring(dot + 1));
     }
 
     @Override
@@ -145,6 +148,12 @@ record MySqlDialect() implements Dialect {
         return executeForLastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
                 // With useAffectedRows, the driver returns nothing if the row already had this number
                 || (mark.operator().equals("<=") && mark.isStored(jdbc));
+    }
+
+    /** The upper bits of {@code uuid_short} are the server's id and the time of its start. */
+    @Override
+    public String serverIdentityQuery() {
+        return "select concat(@@hostname, ' ', @@port, ' ', uuid_short() >> 24)";
     }
 
     @Override

@@ -338,6 +338,11 @@ record PostgresDialect() implements Dialect {
     }
 
     @Override
+    public String serverIdentityQuery() {
+        return "select cast(extract(epoch from pg_postmaster_start_time()) as text)";
+    }
+
+    @Override
     public String qualify(JdbcOperations jdbc, String table) {
         return jdbc.queryForObject(
                         "select cast(cast(relnamespace as regnamespace) as text) from pg_class where oid = cast(cast(? as text) as regclass)",

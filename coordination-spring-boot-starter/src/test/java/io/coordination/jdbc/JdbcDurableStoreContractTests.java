@@ -15,6 +15,7 @@ import io.coordination.durable.StoredDeadLetter;
 import io.coordination.test.internal.contract.CursorsContract;
 import io.coordination.test.internal.contract.DeadLetterStoreContract;
 import io.coordination.test.internal.contract.DeliveriesContract;
+import io.coordination.test.internal.contract.ListenerTypesContract;
 import io.coordination.test.internal.contract.OutboxContract;
 import io.coordination.test.internal.contract.TopicLogContract;
 import java.nio.charset.StandardCharsets;
@@ -93,6 +94,13 @@ class JdbcDurableStoreContractTests {
     @Nested
     class DeliveriesPort extends DeliveriesContract {
         DeliveriesPort() {
+            super(tables);
+        }
+    }
+
+    @Nested
+    class ListenerTypesPort extends ListenerTypesContract {
+        ListenerTypesPort() {
             super(tables);
         }
     }

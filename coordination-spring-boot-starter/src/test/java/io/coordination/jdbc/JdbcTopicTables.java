@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.causal.Outbox;
 import io.coordination.durable.DurableStore;
+import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.test.internal.contract.DurableStoreUnderTest;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -32,13 +33,21 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
                 new JdbcTopicLog(tables, outbox),
                 new JdbcCursors(tables),
                 new JdbcDeliveries(tables, outbox.transaction, () -> new JdbcTransactionManager(pool)),
-                new JdbcDeadLetters(tables));
+                new JdbcDeadLetters(tables),
+                new JdbcListenerTypes(tables));
     }
 
     private static DedicatedConnections create(RealDatabase database) {
         Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
                 .forEach(script -> RealDatabase.runScript(
                         database.dataSource(), script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, TABLE.name())));
+        JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
+        for (TableChange change : TableChange.ALL) {
+            String table = change.table().replace(OutboxTable.DEFAULT_NAME, TABLE.name());
+            if (table.startsWith(TABLE.name()) && !TableFormat.hasColumn(jdbc, table, "headers")) {
+                jdbc.execute(change.statement(table));
+            }
+        }
         return DedicatedConnections.forMessages(database.dataSource(), TABLE);
     }
 

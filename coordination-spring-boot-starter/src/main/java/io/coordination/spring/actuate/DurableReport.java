@@ -3,6 +3,7 @@ package io.coordination.spring.actuate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
+import io.coordination.work.internal.Headers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,6 +61,7 @@ public record DurableReport(
      * @param attempts the number of attempts; 0 if the payload or its key could not be read
      * @param failure the exception, reduced to its class if data is hidden
      * @param payload absent if data is hidden, and always absent in the {@code coordination} endpoint
+     * @param headers the headers as text; absent if the payload is, or if there are none
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StoredDeadLetterRow(
@@ -71,9 +73,25 @@ public record DurableReport(
             int attempts,
             String failure,
             @IsoText Instant at,
-            @Nullable String payload) {
+            @Nullable String payload,
+            @Nullable String headers) {
+
+        /** Creates a row without headers. */
+        public StoredDeadLetterRow(
+                String id,
+                String subscriber,
+                String topic,
+                String message,
+                String node,
+                int attempts,
+                String failure,
+                Instant at,
+                @Nullable String payload) {
+            this(id, subscriber, topic, message, node, attempts, failure, at, payload, null);
+        }
 
         static StoredDeadLetterRow of(StoredDeadLetter letter, boolean hideData) {
+            Headers headers = Headers.of(letter.headers()).withoutOwn();
             return new StoredDeadLetterRow(
                     letter.id(),
                     letter.listener(),
@@ -83,19 +101,25 @@ public record DurableReport(
                     letter.attempts(),
                     hideData ? ReportText.exceptionClass(letter.error()) : letter.error(),
                     letter.failedAt(),
-                    hideData ? null : new String(letter.payload().bytes(), StandardCharsets.UTF_8));
+                    hideData ? null : new String(letter.payload().bytes(), StandardCharsets.UTF_8),
+                    hideData || headers.isEmpty() ? null : headers.toString());
         }
 
         StoredDeadLetterRow shortened() {
-            return copyWith(ReportText.shortened(failure), payload == null ? null : ReportText.shortened(payload));
+            return copyWith(
+                    ReportText.shortened(failure),
+                    payload == null ? null : ReportText.shortened(payload),
+                    headers == null ? null : ReportText.shortened(headers));
         }
 
         StoredDeadLetterRow withoutPayload() {
-            return copyWith(failure, null);
+            return copyWith(failure, null, null);
         }
 
-        private StoredDeadLetterRow copyWith(String newFailure, @Nullable String newPayload) {
-            return new StoredDeadLetterRow(id, subscriber, topic, message, node, attempts, newFailure, at, newPayload);
+        private StoredDeadLetterRow copyWith(
+                String newFailure, @Nullable String newPayload, @Nullable String newHeaders) {
+            return new StoredDeadLetterRow(
+                    id, subscriber, topic, message, node, attempts, newFailure, at, newPayload, newHeaders);
         }
     }
 }

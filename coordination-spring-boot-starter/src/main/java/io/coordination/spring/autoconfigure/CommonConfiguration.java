@@ -11,12 +11,14 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /** Beans shared by several auto-configurations. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(CoordinationProperties.class)
+@Import(WorkConfiguration.class)
 final class CommonConfiguration {
 
     @Bean

@@ -9,6 +9,7 @@ import io.coordination.lock.LockObserver;
 import io.coordination.lock.LockedWorkListener;
 import io.coordination.lock.WakeUps;
 import io.coordination.lock.internal.FencingListener;
+import io.coordination.lock.internal.WaitTracer;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.adapter.SideBySide;
@@ -105,6 +106,7 @@ public final class CoordinationAutoConfiguration {
             ObjectProvider<LockObserver> observers,
             ObjectProvider<LockedWorkListener> workListeners,
             ObjectProvider<FencingListener> fencing,
+            ObjectProvider<WaitTracer> waitTracer,
             ObjectProvider<DurableOperations> journal,
             ObjectProvider<TaskDecorator> decorators,
             Environment environment) {
@@ -130,6 +132,7 @@ public final class CoordinationAutoConfiguration {
         }
         wakeUps.ifUnique(builder::wakeUps);
         fencing.ifUnique(builder::fencing);
+        waitTracer.ifUnique(builder::waitTracer);
         journal.ifUnique(operations -> builder.guard(operations.leaseGuard()));
         observers.orderedStream().forEach(builder::observer);
         workListeners.orderedStream().forEach(builder::workListener);

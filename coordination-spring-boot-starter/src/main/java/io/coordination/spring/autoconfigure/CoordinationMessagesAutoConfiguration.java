@@ -7,37 +7,58 @@ import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.Outbox;
 import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Publishing;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableTopics;
+import io.coordination.jdbc.JdbcDurableStore;
+import io.coordination.jdbc.OutboxTable;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
+import io.coordination.spring.internal.stored.OnceListenerTopics;
+import io.coordination.spring.internal.stored.StoredTopics;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.message.JsonPayloadCodec;
 import io.coordination.spring.message.PlainPayloadCodec;
+import io.coordination.work.internal.TypePolicy;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Auto-configuration for messages between instances: the synchronizer, its subscribers and the payload codec. */
 @AutoConfiguration(
         after = CoordinationAutoConfiguration.class,
-        afterName = {BootAutoConfigurationNames.JACKSON_3, BootAutoConfigurationNames.JACKSON_4})
+        afterName = {
+            BootAutoConfigurationNames.JACKSON_3,
+            BootAutoConfigurationNames.JACKSON_4,
+            BootAutoConfigurationNames.DATA_SOURCE_3,
+            BootAutoConfigurationNames.DATA_SOURCE_4
+        })
 @EnableConfigurationProperties(CoordinationProperties.class)
 public final class CoordinationMessagesAutoConfiguration {
 
@@ -50,6 +71,9 @@ public final class CoordinationMessagesAutoConfiguration {
     CrossInstanceSynchronizer coordinationSynchronizer(
             CoordinationProperties properties,
             PayloadCodec codec,
+            Messaging messaging,
+            DurableTopicNames ownTopics,
+            ObjectProvider<StoredTopics> storedTopics,
             LocalInstance localInstance,
             ObjectProvider<Channel> channel,
             ObjectProvider<MessageObserver> observers,
@@ -63,20 +87,21 @@ public final class CoordinationMessagesAutoConfiguration {
             Environment environment) {
         SynchronizerBuilder builder = new SynchronizerBuilder(localInstance.id(), codec)
                 .settings(properties.messages().settings())
+                .messaging(messaging)
                 .timeSource(localInstance.time())
                 .scheduler(localInstance.scheduler())
                 .keepDeadLetters(keptDeadLetters)
                 .deadLetters(lazyDeadLetters(deadLetters));
         CommonConfiguration.createVirtualThreadExecutor("coordination-messages-", environment)
                 .ifPresent(builder::workers);
-        Map<String, Publishing> publishing = properties.messages().publishing();
-        if (!publishing.isEmpty()) {
-            builder.publishing(
-                    publishing,
-                    new TopicSettings(properties.messages(), environment)::entryForPublishing,
-                    transactions.getIfAvailable(() -> Transactions.NONE));
-        }
+        Map<String, Publishing> publishing = ownTopics.publishing(properties.messages());
+        builder.publishing(
+                publishing,
+                new TopicSettings(properties.messages(), environment)::entryForPublishing,
+                transactions.getIfAvailable(() -> Transactions.NONE));
         DurableTopics durable = durableTopics.getIfAvailable();
+        storedTopics.ifAvailable(stored -> builder.durableIf(
+                followOrWarn(stored, ownTopics, properties.messages().followDurableTopics() ? durable : null)));
         if (durable != null) {
             builder.outbox(durable.outbox(), locks.getObject());
         } else if (publishing.containsValue(Publishing.DURABLE)) {
@@ -92,6 +117,40 @@ public final class CoordinationMessagesAutoConfiguration {
         });
         observers.orderedStream().forEach(builder::observer);
         return durable == null ? builder.build() : durable.around(builder.build(), keptDeadLetters);
+    }
+
+    /**
+     * Returns the test for a topic whose entry in the properties does not make it durable.
+     *
+     * @param follower takes over the topics that are durable elsewhere, or null if they only cause a warning
+     */
+    private static BiPredicate<String, PublishOptions> followOrWarn(
+            StoredTopics stored, DurableTopicNames ownTopics, @Nullable DurableTopics follower) {
+        return (topic, options) -> {
+            if (ownTopics.names().contains(topic)) {
+                return true;
+            }
+            if (follower == null) {
+                stored.warnIfContained(topic);
+                return false;
+            }
+            boolean isDurable = stored.contains(topic, options.waitAtMost());
+            if (isDurable) {
+                follower.add(topic);
+            }
+            return isDurable;
+        };
+    }
+
+    /** Without the bean of durable topics, a listener that runs once per application is reported as invalid instead. */
+    @Bean
+    DurableTopicNames coordinationDurableTopicNames(
+            CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
+        return DurableTopicNames.of(
+                properties.messages(),
+                beans.containsBeanDefinition("coordinationDurableTopics")
+                        ? OnceListenerTopics.find(beans, environment)
+                        : Set.of());
     }
 
     /** Looks up the bean lazily, because a dead letter handler may depend on the synchronizer. */
@@ -115,13 +174,17 @@ public final class CoordinationMessagesAutoConfiguration {
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<Subscriber<?>> subscribers,
             CoordinationProperties properties,
+            DurableTopicNames ownTopics,
+            ObjectProvider<PayloadCodec> codec,
+            TypePolicy typePolicy,
             Environment environment,
             ListableBeanFactory beans) {
         return new MessageSubscribers(
                 synchronizers,
                 subscribers,
                 new TopicSettings(properties.messages(), environment),
-                new OnceRequirements(properties.messages(), beans));
+                new OnceRequirements(properties.messages(), ownTopics, beans),
+                new SubscriberTypes(codec::getIfUnique, typePolicy));
     }
 
     @Bean
@@ -129,13 +192,13 @@ public final class CoordinationMessagesAutoConfiguration {
             MessageSubscribers subscribers,
             ObjectProvider<Channel> channel,
             CoordinationProperties properties,
+            DurableTopicNames ownTopics,
             ApplicationContext context) {
-        requireAutoConfiguredSynchronizer(properties.messages().publishing(), context);
+        requireAutoConfiguredSynchronizer(ownTopics.publishing(properties.messages()), context);
         boolean isIsolated = properties.effectiveStore() != Store.LOCAL
                 && channel.stream().findAny().isEmpty();
         return new CoordinationLifecycle(Phases.MESSAGES, context)
-                .onFirstStart(() -> subscribers.start(
-                        isIsolated, context.getBeanProvider(PayloadCodec.class).getIfUnique()))
+                .onFirstStart(() -> subscribers.start(isIsolated))
                 .keepAliveIf(subscribers::hasSubscribers)
                 .onClose(subscribers::finish);
     }
@@ -170,6 +233,23 @@ public final class CoordinationMessagesAutoConfiguration {
     MessagesView coordinationMessagesView(
             CrossInstanceSynchronizer synchronizer, ObjectProvider<MessageHistory> history) {
         return new MessagesView(synchronizer, history.getIfAvailable());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
+    @Conditional(SingleDataSourceCondition.class)
+    @Import(DataSources.class)
+    static class Database {
+
+        @Bean
+        StoredTopics coordinationStoredTopics(DataSources databases, LocalInstance instance) {
+            return new StoredTopics(
+                    () -> JdbcDurableStore.findTopicsWithListeners(
+                            databases.forApplication(),
+                            new OutboxTable(databases.jdbc.outboxTable(), databases.application),
+                            instance.cluster()),
+                    instance.time());
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -41,6 +41,8 @@ import org.springframework.validation.Validator;
  * @param sideBySide Whether the LockProvider and LockRegistry beans of other libraries also acquire a lease for each
  *     lock, to allow a rolling update.
  * @param page Settings for the status page that shows all instances.
+ * @param strictTypes Whether a payload, argument or result that loses data in JSON is refused rather than logged, and a
+ *     listener gets only the types that it declares.
  */
 @ConfigurationProperties(prefix = "coordination", ignoreUnknownFields = false)
 public record CoordinationProperties(
@@ -55,11 +57,42 @@ public record CoordinationProperties(
         @DefaultValue Redis redis,
         @DefaultValue Websocket websocket,
         @DefaultValue("false") boolean sideBySide,
-        @NestedConfigurationProperty @DefaultValue PageSettings page)
+        @NestedConfigurationProperty @DefaultValue PageSettings page,
+        @DefaultValue("false") boolean strictTypes)
         implements Validator {
 
     @ConstructorBinding
     public CoordinationProperties {}
+
+    /** Creates properties that only warn about types. */
+    public CoordinationProperties(
+            @Nullable String nodeId,
+            @Nullable Store store,
+            Peers peers,
+            Locks locks,
+            OperationProperties operations,
+            MessageProperties messages,
+            ElectionProperties election,
+            Jdbc jdbc,
+            Redis redis,
+            Websocket websocket,
+            boolean sideBySide,
+            PageSettings page) {
+        this(
+                nodeId,
+                store,
+                peers,
+                locks,
+                operations,
+                messages,
+                election,
+                jdbc,
+                redis,
+                websocket,
+                sideBySide,
+                page,
+                false);
+    }
 
     /** Creates properties with default values for {@code websocket}, {@code sideBySide} and {@code page}. */
     public CoordinationProperties(

@@ -10,8 +10,11 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationObserver;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.internal.stored.AbandonedOperations;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.method.OperationTransactionAdvisor;
+import io.coordination.work.internal.TypePolicy;
+import io.coordination.work.internal.WorkContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +44,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Auto-configuration for durable operations. It creates no table, connection or thread unless the application has such
- * operations.
+ * Auto-configuration for durable operations. It creates no table and keeps no connection unless the application has such operations.
  */
 @AutoConfiguration(
         afterName = {
@@ -65,6 +67,8 @@ public final class DurableOperationsAutoConfiguration {
             ObjectProvider<AtomicOperationExecutor> executor,
             ObjectProvider<DistributedLockManager> locks,
             ObjectProvider<OperationObserver> observers,
+            TypePolicy typePolicy,
+            WorkContext workContext,
             Environment environment) {
         return new DurableOperations(new JournalContext(
                 properties.operations().durable().settings(),
@@ -84,7 +88,9 @@ public final class DurableOperationsAutoConfiguration {
                 CommonConfiguration.createVirtualThreadExecutor("coordination-recovery-", environment)
                         .orElseGet(() -> Workers.onDemand("coordination-recovery")),
                 instance.time(),
-                instance.scheduler()));
+                instance.scheduler(),
+                typePolicy,
+                workContext));
     }
 
     private static <T> Supplier<T> requireLazily(ObjectProvider<T> provider, String errorMessage) {
@@ -119,6 +125,30 @@ public final class DurableOperationsAutoConfiguration {
     @Conditional(SingleDataSourceCondition.class)
     @Import(DataSources.class)
     static class Database {
+
+        @Bean
+        CoordinationLifecycle coordinationAbandonedOperationsLifecycle(
+                DataSources databases,
+                DurableOperations operations,
+                CoordinationProperties properties,
+                LocalInstance instance,
+                ApplicationContext context) {
+            String table = properties.operations().durable().table();
+            AbandonedOperations abandoned = new AbandonedOperations(
+                    () -> JdbcJournal.findAbandoned(
+                            databases.forApplication(), new JournalTable(table, databases.application)),
+                    operations::isInUse,
+                    instance.time(),
+                    instance.scheduler());
+            Supplier<CompletionStage<?>> stop = () -> {
+                abandoned.stop();
+                return CompletableFuture.completedFuture(true);
+            };
+            return new CoordinationLifecycle(Phases.RECOVERY, context)
+                    .onEveryStart(abandoned::start)
+                    .onPause(stop)
+                    .onClose(stop);
+        }
 
         @Bean
         @Lazy

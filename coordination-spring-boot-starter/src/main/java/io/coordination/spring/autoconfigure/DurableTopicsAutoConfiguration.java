@@ -1,8 +1,10 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.ContextPropagator;
 import io.coordination.causal.DeadLetters;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableContext;
 import io.coordination.durable.DurableListeners;
@@ -11,12 +13,18 @@ import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.internal.stored.StoredTopics;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -24,6 +32,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationContext;
@@ -71,6 +80,10 @@ public final class DurableTopicsAutoConfiguration {
             @Qualifier("coordinationDurableTablesInitializer") ObjectProvider<TableInitializerBean> initializer,
             CoordinationProperties properties,
             PayloadCodec codec,
+            Messaging messaging,
+            DurableTopicNames ownTopics,
+            ObjectProvider<StoredTopics> storedTopics,
+            ListableBeanFactory beans,
             LocalInstance instance,
             ObjectProvider<Channel> channel,
             ObjectProvider<MessageObserver> observers,
@@ -78,11 +91,12 @@ public final class DurableTopicsAutoConfiguration {
             Environment environment) {
         MessageProperties messages = properties.messages();
         TableInitializerBean initializerBean = initializer.getIfAvailable();
+        AtomicReference<@Nullable String> headersProblem = new AtomicReference<>();
         DurableContext context = new DurableContext(
                 instance.id(),
                 codec,
                 tables.store(),
-                () -> checkTables(tables, initializerBean),
+                () -> checkTables(tables, initializerBean, headersProblem::set),
                 new Observers<>(observers.orderedStream().toList()),
                 CoordinationMessagesAutoConfiguration.lazyDeadLetters(deadLetters),
                 CommonConfiguration.createVirtualThreadExecutor("coordination-messages-", environment)
@@ -90,8 +104,24 @@ public final class DurableTopicsAutoConfiguration {
                 instance.time(),
                 instance.scheduler(),
                 messages.patience(),
-                messages.retention());
-        return new DurableTopics(messages.durableTopics(), outbox, context, channel.getIfUnique());
+                messages.retention(),
+                messages.unreadableTimeout(),
+                messaging);
+        Set<String> names = new HashSet<>(ownTopics.names());
+        if (messages.followDurableTopics()) {
+            storedTopics.ifAvailable(stored -> names.addAll(stored.readAtStartup()));
+        }
+        DurableTopics topics = new DurableTopics(names, outbox, context, channel.getIfUnique());
+        String problem = headersProblem.get();
+        if (problem != null
+                && (properties.strictTypes()
+                        || beans.getBeanNamesForType(ContextPropagator.class, true, false).length > 0)) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "coordination.jdbc.outbox-table",
+                    properties.jdbc().outboxTable(),
+                    "Strict types and a ContextPropagator need the headers of durable messages. " + problem);
+        }
+        return topics;
     }
 
     /**
@@ -114,7 +144,9 @@ public final class DurableTopicsAutoConfiguration {
     }
 
     private static Optional<String> checkTables(
-            JdbcDurableStore durableStore, @Nullable TableInitializerBean initializerBean) {
+            JdbcDurableStore durableStore,
+            @Nullable TableInitializerBean initializerBean,
+            Consumer<String> onHeadersProblem) {
         if (initializerBean != null && initializerBean.initializer().isPending()) {
             throw new CannotGetJdbcConnectionException(
                     "The tables of durable topics will be created as soon as the database responds.");
@@ -124,6 +156,14 @@ public final class DurableTopicsAutoConfiguration {
                 "Without the tables of durable topics, durable messages work as in release 0.2: they are deleted when the running"
                         + " instances have handled them, and their dead letters stay in memory. {} Then restart this instance.",
                 reason));
+        if (problem.isEmpty()) {
+            durableStore.findHeadersProblem().ifPresent(reason -> {
+                log.warn(
+                        "Durable messages are stored without their type names and traces, as in release 0.3. {}",
+                        reason);
+                onHeadersProblem.accept(reason);
+            });
+        }
         return problem;
     }
 }

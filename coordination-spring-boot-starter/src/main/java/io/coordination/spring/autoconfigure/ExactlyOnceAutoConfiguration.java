@@ -60,12 +60,14 @@ public final class ExactlyOnceAutoConfiguration {
             InboxSweeper sweeper,
             ObjectProvider<Channel> channel,
             ObjectProvider<TableInitializerBean> tables,
+            DurableTopicNames durableTopics,
             CoordinationProperties properties,
             ApplicationContext context) {
         return new CoordinationLifecycle(Phases.MESSAGES + 1, context).onFirstStart(() -> {
             List<Subscriber<?>> listeners = subscribers.getSubscribersWithInbox();
             ExactlyOnceWarnings warnings = new ExactlyOnceWarnings(
                     properties,
+                    durableTopics.names(),
                     members(channel),
                     () -> tables.stream().allMatch(table -> table.initializer().isEmbeddedDatabase()));
             listeners.forEach(warnings::warnAbout);

@@ -1,10 +1,10 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.causal.Publishing;
 import io.coordination.causal.Subscriber;
 import io.coordination.channel.Member;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -16,12 +16,16 @@ import org.slf4j.LoggerFactory;
  * @param members the other instances that are known at startup
  * @param isEmbedded whether the database is embedded, so that its data does not outlive this process
  */
-record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> members, BooleanSupplier isEmbedded) {
+record ExactlyOnceWarnings(
+        CoordinationProperties properties,
+        Set<String> durableTopics,
+        List<Member> members,
+        BooleanSupplier isEmbedded) {
 
     private static final String LOGGER_PREFIX = "io.coordination.exactly-once.";
 
     void warnAbout(Subscriber<?> listener) {
-        boolean isDurable = properties.messages().publishing().get(listener.topic()) == Publishing.DURABLE;
+        boolean isDurable = durableTopics.contains(listener.topic());
         String reason = reason(isDurable);
         if (reason != null) {
             String loggerName = LOGGER_PREFIX + listener.name();
@@ -29,15 +33,12 @@ record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> membe
                     .warn(
                             "The listener \"{}\" has exactlyOnce, which means once for each node id."
                                     + " {} To handle each message once in the whole application, use"
-                                    + " @CausalListener(oncePerApplication = true) instead{}."
+                                    + " @CausalListener(oncePerApplication = true) instead."
                                     + " If every instance must handle each message, give each instance a stable"
                                     + " coordination.node-id, and turn this warning off with"
                                     + " logging.level.{}=error.",
                             listener.name(),
                             reason,
-                            isDurable
-                                    ? ""
-                                    : ", and set coordination.messages.topics." + listener.topic() + ".publish=durable",
                             loggerName);
         }
     }

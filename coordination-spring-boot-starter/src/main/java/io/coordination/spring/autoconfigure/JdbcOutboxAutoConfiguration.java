@@ -5,12 +5,16 @@ import io.coordination.causal.Publishing;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
+import io.coordination.spring.internal.stored.OnceListenerTopics;
 import java.util.Map;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -37,7 +41,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 @AutoConfiguration(afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4})
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
-@Conditional({JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class, SingleDataSourceCondition.class})
+@Conditional({SingleDataSourceCondition.class, JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class})
 @ConditionalOnMissingBean(Outbox.class)
 @EnableConfigurationProperties(CoordinationProperties.class)
 @Import({CommonConfiguration.class, DataSources.class})
@@ -46,11 +50,13 @@ public final class JdbcOutboxAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(JdbcOutboxAutoConfiguration.class);
 
     @Bean
+    @Conditional(OnOwnDurableTopicCondition.class)
     TableInitializerBean coordinationOutboxTableInitializer(DataSources databases) {
         return new TableInitializerBean(databases.tableInitializer(Table.OUTBOX, databases.forApplication()));
     }
 
     @Bean
+    @Conditional(OnOwnDurableTopicCondition.class)
     TableInitializerBean coordinationDurableTablesInitializer(DataSources databases) {
         return new TableInitializerBean(databases.tableInitializer(Table.DURABLE, databases.forApplication()));
     }
@@ -58,12 +64,17 @@ public final class JdbcOutboxAutoConfiguration {
     @Bean
     @DependsOnDatabaseInitialization
     JdbcOutbox coordinationOutbox(
-            @Qualifier("coordinationOutboxTableInitializer") TableInitializerBean table,
+            @Qualifier("coordinationOutboxTableInitializer") ObjectProvider<TableInitializerBean> initializer,
             DataSources databases,
             LocalInstance instance) {
         String name = databases.jdbc.outboxTable();
         JdbcOutbox outbox = new JdbcOutbox(
-                table.initializer().dataSource(), new OutboxTable(name, databases.application), instance.cluster());
+                databases.forApplication(), new OutboxTable(name, databases.application), instance.cluster());
+        TableInitializerBean table = initializer.getIfAvailable();
+        if (table == null) {
+            // The outbox stays unused until the database shows a durable topic, and then its table exists
+            return outbox;
+        }
         try {
             Map<?, ?> unused = outbox.owners();
         } catch (IllegalStateException missing) {
@@ -79,8 +90,22 @@ public final class JdbcOutboxAutoConfiguration {
         return outbox;
     }
 
-    /** Matches if at least one topic is durable. */
-    static final class OnDurableTopicCondition extends SpringBootCondition {
+    /** Matches if a topic is durable, or may turn out to be. */
+    static final class OnDurableTopicCondition extends AnyNestedCondition {
+
+        OnDurableTopicCondition() {
+            super(ConfigurationPhase.REGISTER_BEAN);
+        }
+
+        @ConditionalOnSetting(name = "coordination.messages.follow-durable-topics")
+        static final class Follows {}
+
+        @Conditional(OnOwnDurableTopicCondition.class)
+        static final class HasOwnTopic {}
+    }
+
+    /** Matches if a property or a listener of this instance makes a topic durable. */
+    static final class OnOwnDurableTopicCondition extends SpringBootCondition {
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -88,16 +113,17 @@ public final class JdbcOutboxAutoConfiguration {
             EnvironmentVariables variables = EnvironmentVariables.of(environment);
             Binder binder = new Binder(variables.sources(), new PropertySourcesPlaceholdersResolver(environment));
             // Read only this property: StrictBindHandlerAdvisor accepts more formats for the other properties, and
-            // reports invalid
-            // values
+            // reports invalid values
             boolean hasDurableTopic = variables.entries(NamedSection.TOPICS).stream()
                     .anyMatch(topic -> binder.bind(topic.append("publish"), Bindable.of(String.class))
                             .map(publish -> publish.strip().equalsIgnoreCase(Publishing.DURABLE.name()))
                             .orElseGet(() -> false));
+            boolean isMatch = hasDurableTopic
+                    || !OnceListenerTopics.find(Objects.requireNonNull(context.getBeanFactory()), environment)
+                            .isEmpty();
             return new ConditionOutcome(
-                    hasDurableTopic,
-                    "coordination.messages.topics has " + (hasDurableTopic ? "a" : "no")
-                            + " topic with publish: durable");
+                    isMatch,
+                    (isMatch ? "a" : "no") + " topic has publish: durable, or a listener with oncePerApplication");
         }
     }
 }

@@ -18,6 +18,7 @@ import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.adapter.ShedLockJobs;
+import io.coordination.spring.internal.context.LostTickSpans;
 import io.coordination.spring.job.FallbackJobStore;
 import io.coordination.spring.job.JobAdvicePostProcessor;
 import io.coordination.spring.job.JobFinder;
@@ -199,6 +200,21 @@ public final class JobsAutoConfiguration {
                     () -> leases.state() == PeerState.READY,
                     TIME_SOURCE,
                     new SystemScheduler(TIME_SOURCE));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(
+            name = {
+                "io.micrometer.observation.ObservationHandler",
+                "io.micrometer.tracing.exporter.SpanExportingPredicate"
+            })
+    @ConditionalOnBean(ScheduledCalls.class)
+    static class Tracing {
+
+        @Bean
+        LostTickSpans coordinationLostTickSpans(ScheduledCalls calls) {
+            return new LostTickSpans(calls::currentCall);
         }
     }
 

@@ -27,6 +27,10 @@ import org.springframework.util.unit.DataSize;
  * @param retention How long the messages of a durable topic are retained while no listener is registered for it.
  * @param strictTransactions Whether startup fails, rather than warns, if the transaction that a listener declares
  *     cannot also record its message.
+ * @param unreadableTimeout How long a durable message that this instance cannot read waits for another version of the
+ *     application, before it becomes a dead letter.
+ * @param followDurableTopics Whether this instance treats a topic as durable, rather than warns, if the database has
+ *     listeners of it from other instances.
  */
 public record MessageProperties(
         @DefaultValue("1024") int window,
@@ -35,14 +39,16 @@ public record MessageProperties(
         @DefaultValue("30s") Duration patience,
         @DefaultValue Map<String, Topic> topics,
         @DefaultValue("7d") Duration retention,
-        @DefaultValue("false") boolean strictTransactions) {
+        @DefaultValue("false") boolean strictTransactions,
+        @DefaultValue("15m") Duration unreadableTimeout,
+        @DefaultValue("false") boolean followDurableTopics) {
 
     @ConstructorBinding
     public MessageProperties {
         topics = Map.copyOf(topics);
     }
 
-    /** Creates properties that only warn about the transactions of listeners. */
+    /** Creates properties that only warn about the transactions of listeners, and about topics that are durable elsewhere. */
     public MessageProperties(
             int window,
             DataSize unhandledBytes,
@@ -50,7 +56,7 @@ public record MessageProperties(
             Duration patience,
             Map<String, Topic> topics,
             Duration retention) {
-        this(window, unhandledBytes, bufferedBytes, patience, topics, retention, false);
+        this(window, unhandledBytes, bufferedBytes, patience, topics, retention, false, Duration.ofMinutes(15), false);
     }
 
     /** Creates properties with the default retention. */

@@ -2,17 +2,13 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessageObserver;
-import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.durable.OncePerApplication;
 import io.coordination.spring.method.SubscriberRegistry;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +30,7 @@ final class MessageSubscribers implements SubscriberRegistry {
     private final ObjectProvider<Subscriber<?>> beans;
     private final TopicSettings topics;
     private final OnceRequirements onceRequirements;
+    private final SubscriberTypes types;
     private final List<Subscriber<?>> subscribers = new ArrayList<>();
     private volatile @Nullable CrossInstanceSynchronizer startedSynchronizer;
     private volatile CompletableFuture<Boolean> joined = CompletableFuture.completedFuture(true);
@@ -42,7 +39,9 @@ final class MessageSubscribers implements SubscriberRegistry {
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<Subscriber<?>> beans,
             TopicSettings topics,
-            OnceRequirements onceRequirements) {
+            OnceRequirements onceRequirements,
+            SubscriberTypes types) {
+        this.types = types;
         this.onceRequirements = onceRequirements;
         this.synchronizers = synchronizers;
         this.beans = beans;
@@ -57,6 +56,11 @@ final class MessageSubscribers implements SubscriberRegistry {
     @Override
     public @Nullable String findOncePerApplicationProblem(String topic) {
         return onceRequirements.findProblem(topic);
+    }
+
+    @Override
+    public @Nullable String findTypeProblem(String subscriber, Type type) {
+        return types.findProblem(subscriber, type);
     }
 
     @Override
@@ -94,7 +98,7 @@ final class MessageSubscribers implements SubscriberRegistry {
      *
      * @param isIsolated whether other instances exist but this instance has no links to them
      */
-    void start(boolean isIsolated, @Nullable PayloadCodec codec) {
+    void start(boolean isIsolated) {
         beans.orderedStream().forEach(this::addBean);
         topics.validate(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
         // An application without subscribers may have several synchronizers
@@ -119,13 +123,14 @@ final class MessageSubscribers implements SubscriberRegistry {
                     + " Keep coordination.peers.enabled on, list the instances in"
                     + " coordination.peers.members, or ignore this warning if there is only one instance.");
         }
-        warnAboutAmbiguousTypes(codec);
+        types.warnAboutAmbiguous(subscribers);
     }
 
     private void addBean(Subscriber<?> subscriber) {
         String problem = subscriber.handler() instanceof OncePerApplication
                 ? onceRequirements.findProblem(subscriber.topic())
                 : null;
+        problem = problem != null ? problem : findTypeProblem(subscriber.name(), subscriber.type());
         if (problem != null) {
             throw new IllegalStateException("The subscriber \"" + subscriber.name() + "\" cannot start: " + problem);
         }
@@ -137,29 +142,5 @@ final class MessageSubscribers implements SubscriberRegistry {
         return synchronizer == null
                 ? CompletableFuture.completedFuture(null)
                 : synchronizer.finish().whenComplete((done, failure) -> synchronizer.close());
-    }
-
-    /** Warns about topics whose payload types cannot be distinguished, because a payload does not include its type. */
-    private void warnAboutAmbiguousTypes(@Nullable PayloadCodec codec) {
-        Map<String, Set<Class<?>>> typesByTopic = new TreeMap<>();
-        for (Subscriber<?> subscriber : subscribers) {
-            if (subscriber.type() instanceof Class<?> type && type.isRecord()) {
-                typesByTopic
-                        .computeIfAbsent(subscriber.topic(), topic -> new HashSet<>())
-                        .add(type);
-            }
-        }
-        typesByTopic
-                .values()
-                .removeIf(types -> types.stream()
-                        .allMatch(first -> types.stream()
-                                .allMatch(second ->
-                                        first == second || codec != null && codec.otherKind(first, second) != null)));
-        typesByTopic.forEach((topic, types) -> log.warn(
-                "Listeners of the topic \"{}\" declare the types {}, which cannot be distinguished by"
-                        + " their properties. A listener may receive messages of another type and read them as"
-                        + " its own. Use a topic for each type, or a common interface with @JsonTypeInfo.",
-                topic,
-                types.stream().map(Class::getName).sorted().toList()));
     }
 }

@@ -6,19 +6,19 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** Checks at startup that the requirements of a once-per-application listener are met. */
-record OnceRequirements(MessageProperties properties, ListableBeanFactory beans) {
+record OnceRequirements(MessageProperties properties, DurableTopicNames ownTopics, ListableBeanFactory beans) {
 
     /** Returns a description of the unmet requirement and its remedy, or null if all requirements are met. */
     @Nullable
     String findProblem(String topic) {
-        if (!properties.durableTopics().contains(topic)) {
-            return "oncePerApplication requires a durable topic. Set coordination.messages.topics[" + topic
-                    + "].publish=durable on all instances.";
-        }
         DurableTopics topics = beans.getBeanProvider(DurableTopics.class).getIfAvailable();
         if (topics == null) {
             return "oncePerApplication requires a JdbcOutbox. Add spring-boot-starter-jdbc and a DataSource,"
                     + " and do not define any other kind of Outbox." + MissingDataSourceAnalyzer.R2DBC_HINT;
+        }
+        if (!ownTopics.names().contains(topic)) {
+            return "oncePerApplication requires a durable topic. Set coordination.messages.topics[" + topic
+                    + "].publish=durable.";
         }
         String problem = topics.tableProblem();
         if (problem != null) {

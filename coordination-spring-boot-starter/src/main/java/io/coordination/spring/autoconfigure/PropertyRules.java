@@ -143,6 +143,9 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         if (messages.retention().isNegative()) {
             reject("messages.retention", "The duration must be 0s or more.");
         }
+        if (messages.unreadableTimeout().isNegative()) {
+            reject("messages.unreadable-timeout", "The duration must be 0s or more.");
+        }
         messages.topics().forEach(this::check);
     }
 

@@ -136,6 +136,13 @@ public final class ScheduledCall {
         return () -> registry.setCurrentTick(previous);
     }
 
+    /** {@return whether the call has tried to claim a tick, and has got none} */
+    public boolean hasLostTick() {
+        synchronized (this) {
+            return claimAttempted && tick == null;
+        }
+    }
+
     /** {@return whether the store has confirmed the claim} */
     public boolean isClaimed() {
         return firing.isClaimed();

@@ -134,6 +134,11 @@ public final class ScheduledCalls {
         return null;
     }
 
+    /** Returns the scheduler's call on the calling thread, or null if there is none. */
+    public @Nullable ScheduledCall currentCall() {
+        return currentCall.get();
+    }
+
     /** Returns the scheduler's call of this method on the calling thread, or null if there is none. */
     @Nullable
     ScheduledCall currentCall(ScheduledMethod method) {

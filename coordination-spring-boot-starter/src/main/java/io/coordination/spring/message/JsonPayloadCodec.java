@@ -1,7 +1,10 @@
 package io.coordination.spring.message;
 
+import io.coordination.Internal;
 import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.internal.PayloadChecks;
 import io.coordination.channel.Body;
+import io.coordination.spring.internal.json.Jackson3Mapper;
 import java.lang.reflect.Type;
 import java.nio.charset.CharacterCodingException;
 import java.util.function.Predicate;
@@ -15,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>Data from the network never selects a class: default typing is disabled, and class names requested by annotations
  * are rejected. Unknown properties are ignored and missing numbers default to zero, so that instances running different
- * versions stay compatible.
+ * versions stay compatible. Times keep their zones.
  *
  * <p>A value with {@code @JsonTypeInfo} keeps its type id even inside a generic payload, such as an
  * {@code Envelope<Payment>} or a {@code Map<String, Payment>}.
@@ -60,5 +63,12 @@ public final class JsonPayloadCodec implements PayloadCodec {
     @Override
     public @Nullable Predicate<Body> otherKind(Type declared, Type other) {
         return delegate.otherKind(declared, other);
+    }
+
+    /** @hidden */
+    @Internal
+    @Override
+    public PayloadChecks checks() {
+        return delegate.checks();
     }
 }

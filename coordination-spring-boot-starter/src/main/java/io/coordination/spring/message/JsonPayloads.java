@@ -1,7 +1,11 @@
 package io.coordination.spring.message;
 
 import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.internal.PayloadChecks;
 import io.coordination.channel.Body;
+import io.coordination.spring.internal.json.JsonPayloadChecks;
+import io.coordination.spring.internal.json.Mapper;
+import io.coordination.spring.internal.json.TypeMismatchDetector;
 import java.lang.reflect.Type;
 import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
@@ -12,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class JsonPayloads implements PayloadCodec {
 
     private final Mapper mapper;
+    private final PayloadChecks checks;
     private final PlainPayloadCodec plain = new PlainPayloadCodec();
 
     JsonPayloads(Mapper mapper) {
         this.mapper = mapper;
+        this.checks = new JsonPayloadChecks(mapper, plain);
     }
 
     @Override
@@ -33,16 +39,16 @@ final class JsonPayloads implements PayloadCodec {
         if (PlainPayloadCodec.supports(type)) {
             return plain.read(Arrays.copyOfRange(array, offset, offset + length), type);
         }
-        Object value = mapper.read(array, offset, length, type);
-        if (value == null) {
-            throw new IllegalArgumentException(
-                    "The payload must be a value of " + type.getTypeName() + ", but is null.");
-        }
-        return value;
+        return JsonPayloadChecks.requireValue(mapper.read(array, offset, length, type), type);
     }
 
     @Override
     public @Nullable Predicate<Body> otherKind(Type declared, Type other) {
         return TypeMismatchDetector.of(mapper, declared, other);
+    }
+
+    @Override
+    public PayloadChecks checks() {
+        return checks;
     }
 }

@@ -1,25 +1,25 @@
 package io.coordination.spring.message;
 
 import io.coordination.journal.ValueCodec;
-import io.coordination.spring.message.Mapper.ResolvedType;
+import io.coordination.journal.internal.Fingerprint;
+import io.coordination.journal.internal.Parameter;
+import io.coordination.spring.internal.json.Fingerprints;
+import io.coordination.spring.internal.json.JsonValues;
+import io.coordination.spring.internal.json.Mapper;
+import io.coordination.spring.internal.json.Mapper.ResolvedType;
+import io.coordination.work.internal.IncompatibleValueException;
+import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.time.Year;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Calendar;
-import java.util.Collections;
-import java.util.Date;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * Writes the arguments and results of durable operations as a JSON array, following the rules of
@@ -27,27 +27,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonValueCodec implements ValueCodec {
 
+    /** The notes of the journal leave out this mark, because the JSON of all its values was verified. */
+    private static final char VERIFIED = 'v';
+
     private final Mapper mapper;
 
-    /** Produces the same output in every process, regardless of set iteration order and Jackson version. */
-    private final Mapper fingerprintMapper;
+    private final JsonValues values;
+    private final Fingerprints fingerprints;
 
-    @SuppressWarnings("JavaUtilDate")
     JsonValueCodec(Mapper applicationMapper) {
         this.mapper = applicationMapper.forJournal();
-        this.fingerprintMapper = mapper.forFingerprints(Map.of(
-                Set.class,
-                set -> sortedElements((Set<?>) set),
-                Enum.class,
-                constant -> ((Enum<?>) constant).name(),
-                Locale.class,
-                Object::toString,
-                Year.class,
-                Object::toString,
-                Date.class,
-                date -> Long.toString(((Date) date).getTime()),
-                Calendar.class,
-                calendar -> Long.toString(((Calendar) calendar).getTimeInMillis())));
+        this.values = new JsonValues(mapper);
+        this.fingerprints = new Fingerprints(mapper, values);
     }
 
     @Override
@@ -91,74 +82,123 @@ final class JsonValueCodec implements ValueCodec {
     }
 
     @Override
-    public String write(List<? extends @Nullable Object> values, List<Type> types) {
-        String text = toJson(values);
-        List<@Nullable Object> copies = read(text, types);
-        if (!text.equals(toJson(copies)) && !fingerprint(values).equals(fingerprint(copies))) {
-            throw new IllegalArgumentException(
-                    "The values have different properties after being read back as the types " + types + ".");
-        }
-        return text;
+    public List<String> findUnwrittenFields(Type type) {
+        return values.findUnwrittenFields(type);
     }
 
-    private String toJson(List<? extends @Nullable Object> values) {
-        return new String(mapper.write(values), StandardCharsets.UTF_8);
+    @Override
+    public List<String> findLostFields(Type type) {
+        return values.findLostFields(type);
+    }
+
+    @Override
+    public String write(List<? extends @Nullable Object> elements, List<Type> types) {
+        return new String(mapper.write(elements), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Verification verify(List<? extends @Nullable Object> elements, List<Parameter> parameters, String text) {
+        List<byte[]> json = splitArray(text, parameters);
+        List<String> notes = new ArrayList<>();
+        String loss = null;
+        for (int i = 0; i < parameters.size(); i++) {
+            Object element = elements.get(i);
+            Parameter parameter = parameters.get(i);
+            Verification verification = element == null
+                    ? Verification.NONE
+                    : values.verify(
+                            parameter.name().isEmpty() ? element.getClass().getSimpleName() : parameter.name(),
+                            element,
+                            parameter.type(),
+                            json.get(i),
+                            JsonValues.MAX_NOTES_LENGTH / parameters.size());
+            notes.add(StringUtils.trimLeadingCharacter(verification.notes(), VERIFIED));
+            loss = loss == null ? verification.loss() : loss;
+        }
+        String joinedNotes = StringUtils.trimTrailingCharacter(String.join(" ", notes), ' ');
+        if (loss != null) {
+            requireSameJson(elements, readEach(text, parameters, joinedNotes, change -> {}), text, loss);
+        }
+        return new Verification(joinedNotes, loss);
+    }
+
+    /** Every release refuses values whose JSON changes. Readers rely on that when they compare the JSON. */
+    private void requireSameJson(
+            List<? extends @Nullable Object> elements, List<@Nullable Object> copies, String text, String loss) {
+        if (!text.equals(write(copies, List.of())) && !fingerprint(elements).equals(fingerprint(copies))) {
+            throw new IllegalArgumentException(loss);
+        }
     }
 
     @Override
     public List<@Nullable Object> read(String text, List<Type> types) {
-        List<@Nullable Object> values = mapper.readElements(text, index -> {
-            if (index == types.size()) {
-                throw wrongValueCountException(types);
-            }
-            return types.get(index);
-        });
-        if (values.size() < types.size()) {
-            throw wrongValueCountException(types);
-        }
-        return values;
+        return read(text, types.stream().map(Parameter::unnamed).toList(), "");
     }
 
-    private static IllegalArgumentException wrongValueCountException(List<Type> types) {
-        return new IllegalArgumentException("There must be one value for each of the types " + types + ".");
-    }
-
-    /** Null properties are ignored, so that a new version can add a property. */
     @Override
-    public String fingerprint(List<? extends @Nullable Object> values) {
-        try {
-            byte[] canonicalForm = canonicalText(values).getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(canonicalForm), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 must be available on every Java platform.", e);
-        }
+    public List<@Nullable Object> read(String text, List<Parameter> parameters, String notes) {
+        return readEach(text, parameters, notes, change -> {
+            throw new IncompatibleValueException(change, null);
+        });
     }
 
-    private String sortedElements(Set<?> set) {
-        return set.stream()
-                .map(element -> canonicalText(Collections.singletonList(element)))
-                .sorted()
-                .collect(Collectors.joining());
+    private List<@Nullable Object> readEach(
+            String text, List<Parameter> parameters, String notes, Consumer<String> onChange) {
+        List<byte[]> json = splitArray(text, parameters);
+        String[] notesOfEach = notes.split(" ", -1);
+        List<@Nullable Object> elements = new ArrayList<>();
+        for (int i = 0; i < parameters.size(); i++) {
+            Parameter parameter = parameters.get(i);
+            JsonValues.Result result = values.read(
+                    parameter.name(),
+                    json.get(i),
+                    parameter.type(),
+                    VERIFIED + (i < notesOfEach.length ? notesOfEach[i] : ""));
+            String change = result.change();
+            if (change != null) {
+                onChange.accept(change);
+            }
+            elements.add(result.value());
+        }
+        return elements;
     }
 
-    private String canonicalText(List<? extends @Nullable Object> values) {
-        return canonicalForm(mapper.readPlain(fingerprintMapper.write(values)));
+    /** Returns the text of each element, so that it is read exactly as it was written. */
+    private static List<byte[]> splitArray(String text, List<Parameter> parameters) {
+        List<byte[]> elements = new ArrayList<>();
+        int depth = 0;
+        int start = 1;
+        boolean isInString = false;
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (isInString) {
+                i += next == '\\' ? 1 : 0;
+                isInString = next != '"';
+                continue;
+            }
+            isInString = next == '"';
+            if (depth == 1 && (next == ',' || next == ']') && i > start) {
+                elements.add(text.substring(start, i).getBytes(StandardCharsets.UTF_8));
+                start = i + 1;
+            }
+            depth += next == '[' || next == '{' ? 1 : next == ']' || next == '}' ? -1 : 0;
+        }
+        if (elements.size() != parameters.size()) {
+            throw new IncompatibleValueException(
+                    "There must be one value for each of the types " + Parameter.typesOf(parameters)
+                            + ", but there are " + elements.size() + ". Start a version with the former parameters.",
+                    null);
+        }
+        return elements;
     }
 
-    private static String canonicalForm(@Nullable Object json) {
-        if (json instanceof Map<?, ?> object) {
-            return object.entrySet().stream()
-                    .filter(property -> property.getValue() != null)
-                    .map(property -> canonicalForm(property.getKey()) + canonicalForm(property.getValue()))
-                    .sorted()
-                    .collect(Collectors.joining(",", "{", "}"));
-        }
-        if (json instanceof List<?> array) {
-            return array.stream().map(JsonValueCodec::canonicalForm).collect(Collectors.joining(",", "[", "]"));
-        }
-        if (json instanceof Number number) {
-            return new BigDecimal(number.toString()).stripTrailingZeros().toString();
-        }
-        return json instanceof String text ? text.length() + ":" + text : String.valueOf(json);
+    @Override
+    public String fingerprint(List<? extends @Nullable Object> elements) {
+        return fingerprints.exact(elements);
+    }
+
+    @Override
+    public Function<List<? extends @Nullable Object>, Fingerprint> fingerprinter(List<Parameter> parameters) {
+        return fingerprints.forParameters(parameters);
     }
 }

@@ -3,9 +3,11 @@ package io.coordination.spring.method;
 import io.coordination.journal.DurableOperation;
 import io.coordination.journal.DurableOperationBuilder;
 import io.coordination.journal.DurableOperations;
+import io.coordination.journal.internal.Parameter;
 import io.coordination.operation.Operation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
 
 /** A method with {@code @AtomicOperation(durable = true)}, registered with the journal. Thread-safe. */
 final class DurableMethod {
@@ -45,10 +50,12 @@ final class DurableMethod {
         this.beans = attributes.beans();
         this.usesArguments = declaration.hasId() || rollback != null && rollback.arguments() > 0;
         boolean usesResult = declaration.hasId() || rollback != null && rollback.hasContextParameter();
+        List<Parameter> parameters = usesArguments ? parameters(attributes) : List.of();
         DurableOperationBuilder<List<@Nullable Object>, @Nullable Object> builder = journal.<@Nullable Object>define(
                         declaration.name(),
-                        usesArguments ? argumentTypes(attributes) : List.of(),
+                        Parameter.typesOf(parameters),
                         usesResult ? resultType(attributes) : Void.class)
+                .parameters(parameters)
                 .formerNames(declaration.formerNames().toArray(String[]::new))
                 .lockNames(declaration.locks().stream().map(DeclaredLock::name).toArray(String[]::new));
         if (rollback != null) {
@@ -58,11 +65,21 @@ final class DurableMethod {
         this.durableOperation = builder.register();
     }
 
-    private static List<Type> argumentTypes(AnnotationAttributes attributes) {
-        return Arrays.stream(attributes.method().getGenericParameterTypes())
-                .limit(Signatures.parameterCount(attributes.method()))
-                .map(type -> GenericTypeResolver.resolveType(type, attributes.targetClass()))
-                .toList();
+    private static List<Parameter> parameters(AnnotationAttributes attributes) {
+        @Nullable String @Nullable [] names = attributes.parameterNames();
+        List<Parameter> parameters = new ArrayList<>();
+        for (int i = 0; i < Signatures.parameterCount(attributes.method()); i++) {
+            MethodParameter parameter = new MethodParameter(attributes.method(), i);
+            // By name, because Jackson is optional
+            MergedAnnotation<?> alias = MergedAnnotations.from(parameter.getParameterAnnotations())
+                    .get("com.fasterxml.jackson.annotation.JsonAlias");
+            parameters.add(new Parameter(
+                    names == null ? "" : Objects.requireNonNullElse(names[i], ""),
+                    alias.isPresent() ? List.of(alias.getStringArray("value")) : List.of(),
+                    GenericTypeResolver.resolveType(parameter.getGenericParameterType(), attributes.targetClass()),
+                    parameter.isOptional()));
+        }
+        return parameters;
     }
 
     private static Type resultType(AnnotationAttributes attributes) {

@@ -102,6 +102,13 @@ final class ListenerMethods {
                 : attributes.text("name", annotation.name());
         CallExpression key = CallExpression.read("key", "listener \"" + name + "\"", annotation.key(), attributes);
         validateOncePerApplication(annotation, topic, problems);
+        SubscriberRegistry registry = registry();
+        String typeProblem = parameters == null || registry == null
+                ? null
+                : registry.findTypeProblem(name, parameters.payloadType());
+        if (typeProblem != null) {
+            problems.add(typeProblem);
+        }
         if (parameters == null || problems.size() > initialProblemCount) {
             return null;
         }

@@ -20,6 +20,11 @@ record OnceListenerMethod(ListenerMethod listener, @Nullable CallExpression key)
     }
 
     @Override
+    public boolean hasKeys() {
+        return key != null;
+    }
+
+    @Override
     public @Nullable String key(ReceivedMessage<Object> message) {
         return key == null ? null : key.text(new PlannedCall(listener, message));
     }

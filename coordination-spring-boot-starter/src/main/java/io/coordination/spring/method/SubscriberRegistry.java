@@ -2,6 +2,7 @@ package io.coordination.spring.method;
 
 import io.coordination.Internal;
 import io.coordination.causal.Subscriber;
+import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,11 @@ public interface SubscriberRegistry {
      */
     default @Nullable String findOncePerApplicationProblem(String topic) {
         return "oncePerApplication requires the starter's own subscriber registry.";
+    }
+
+    /** {@return the reason why a subscriber cannot declare the payload type and the remedy, or null if it can} */
+    default @Nullable String findTypeProblem(String subscriber, Type type) {
+        return null;
     }
 
     /** {@return whether startup fails if the transaction that a listener declares cannot also record its message} */

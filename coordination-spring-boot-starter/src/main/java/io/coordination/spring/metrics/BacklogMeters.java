@@ -5,6 +5,7 @@ import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.internal.context.LimitedNames;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import io.micrometer.core.instrument.Meter;

@@ -3,6 +3,7 @@ package io.coordination.spring.metrics;
 import io.coordination.job.JobStatus;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.spring.internal.context.LimitedNames;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package io.coordination.spring.metrics;
 
+import io.coordination.spring.internal.context.LimitedNames;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;

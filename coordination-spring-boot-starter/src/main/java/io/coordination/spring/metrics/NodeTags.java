@@ -1,5 +1,6 @@
 package io.coordination.spring.metrics;
 
+import io.coordination.spring.internal.context.LimitedNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.coordination.spring.metrics;
 
+import io.coordination.spring.internal.context.LimitedNames;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateObserver;
 import io.coordination.state.TransitionRecord;

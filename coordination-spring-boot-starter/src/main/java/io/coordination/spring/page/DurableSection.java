@@ -180,6 +180,9 @@ record DurableSection(
         details.put("Oldest message", letter.message() + ", after " + letter.attempts() + " attempts");
         details.put("Failed", letter.at() + " on " + letter.node());
         details.put("Payload", Objects.requireNonNullElse(letter.payload(), PageSettings.HIDDEN));
+        if (letter.headers() != null) {
+            details.put("Headers", letter.headers());
+        }
         return details;
     }
 

@@ -21,6 +21,7 @@ import io.coordination.spring.page.Snapshot.DeadLetterRow;
 import io.coordination.spring.page.Snapshot.Link;
 import io.coordination.spring.page.Snapshot.Problem;
 import io.coordination.state.AtomicStateManager;
+import io.coordination.work.internal.Headers;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -188,6 +189,10 @@ record SnapshotReader(
                     details.put(
                             "Payload",
                             settings.display(new String(last.payload().bytes(), StandardCharsets.UTF_8)));
+                    Headers headers = Headers.of(last.headers()).withoutOwn();
+                    if (!headers.isEmpty()) {
+                        details.put("Headers", settings.display(headers.toString()));
+                    }
                     details.put(
                             "Stack",
                             String.join("\n", PageText.stack(last.cause().getStackTrace())));

@@ -41,6 +41,9 @@ class ConfigurationMetadataTests {
         assertThat(metadata.properties())
                 .containsOnlyKeys(
                         "coordination.defaults",
+                        "coordination.messages.follow-durable-topics",
+                        "coordination.messages.unreadable-timeout",
+                        "coordination.strict-types",
                         "coordination.election.groups",
                         "coordination.jdbc.application",
                         "coordination.jdbc.data-source",

@@ -226,6 +226,7 @@ class DurableTopicsAutoConfigurationTests {
     @Test
     void startupReportsAllInvalidListeners() {
         contextRunner
+                .withPropertyValues("coordination.messages.topics.prices.publish=after-commit")
                 .withBean(InvalidListeners.class)
                 .run(applicationContext -> assertThat(applicationContext)
                         .getFailure()

@@ -64,9 +64,8 @@ class ExactlyOnceAutoConfigurationTests {
         assertThat(findWarnings(output))
                 .hasSize(2)
                 .allMatch(line -> line.contains("oncePerApplication = true") && line.contains("host name"))
-                .anyMatch(line -> line.contains("\"shipping\"") && !line.contains("publish=durable"))
-                .anyMatch(
-                        line -> line.contains("\"listeners.count\"") && line.contains("topics.seats.publish=durable"));
+                .anyMatch(line -> line.contains("\"shipping\""))
+                .anyMatch(line -> line.contains("\"listeners.count\""));
     }
 
     @Test

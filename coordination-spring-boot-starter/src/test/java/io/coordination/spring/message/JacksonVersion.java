@@ -3,6 +3,8 @@ package io.coordination.spring.message;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.journal.ValueCodec;
+import io.coordination.spring.internal.json.Jackson2Mapper;
+import io.coordination.spring.internal.json.Jackson3Mapper;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -11,6 +11,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.journal.ValueCodec;
+import io.coordination.spring.internal.json.Jackson3Mapper;
+import io.coordination.spring.internal.json.Mapper;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.coordination.journal.ValueCodec;
+import io.coordination.journal.internal.Parameter;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -95,9 +96,12 @@ class JsonValueCodecTests {
 
     @Test
     void valueThatCannotRoundTripIsRejected() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> codec.write(List.of(new Extended()), List.of(Base.class)));
-        assertThatException().isThrownBy(() -> codec.write(List.of(new Named(1)), List.of(ByClassName.class)));
+        assertThatIllegalArgumentException().isThrownBy(() -> store(new Extended(), Base.class));
+        assertThatException().isThrownBy(() -> store(new Named(1), ByClassName.class));
+    }
+
+    private void store(Object value, Type type) {
+        codec.verify(List.of(value), List.of(Parameter.unnamed(type)), codec.write(List.of(value), List.of(type)));
     }
 
     record Tree<T>(

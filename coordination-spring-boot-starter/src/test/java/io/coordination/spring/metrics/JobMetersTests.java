@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.job.JobCallResult;
 import io.coordination.job.JobRegistry;
 import io.coordination.spring.actuate.VirtualTimeJobs;
+import io.coordination.spring.internal.context.LimitedNames;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;

@@ -15,6 +15,7 @@ import io.coordination.operation.OperationRejectedException;
 import io.coordination.operation.OperationReport;
 import io.coordination.operation.Priority;
 import io.coordination.operation.RollbackReport;
+import io.coordination.spring.internal.context.LimitedNames;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;

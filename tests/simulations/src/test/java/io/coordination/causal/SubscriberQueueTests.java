@@ -7,6 +7,7 @@ import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.SubscriberQueue.Batch;
 import io.coordination.causal.SubscriberQueue.Delivery;
 import io.coordination.causal.SyncMessage.Published;
+import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Body;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SystemTimeSource;
@@ -43,7 +44,8 @@ class SubscriberQueueTests {
                             return "";
                         }
                     },
-                    new RefusalFactory(observers)),
+                    new RefusalFactory(observers),
+                    Messaging.lenient()),
             letter -> {},
             null,
             observers,

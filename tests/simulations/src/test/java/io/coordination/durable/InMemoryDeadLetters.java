@@ -1,6 +1,7 @@
 package io.coordination.durable;
 
 import io.coordination.durable.LogEntry.Redelivery;
+import io.coordination.work.internal.Headers;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,7 +83,10 @@ final class InMemoryDeadLetters implements DeadLetterStore {
 
     private String addToLog(StoredDeadLetter letter, String node) {
         Redelivery redelivery = new Redelivery(letter.id(), letter.listener(), node);
-        tables.append(letter.topic(), keyOf(letter), letter.message(), letter.payload(), redelivery);
+        tables.append(
+                letter.topic(),
+                keyOf(letter),
+                new LogEntry(0, letter.message(), letter.payload(), redelivery, Headers.of(letter.headers())));
         return keyOf(letter);
     }
 

@@ -29,8 +29,13 @@ final class InMemoryOutbox implements Outbox {
 
     @Override
     public Row add(ProcessId owner, String topic, Body payload) {
+        return add(owner, topic, payload, Map.of());
+    }
+
+    @Override
+    public Row add(ProcessId owner, String topic, Body payload, Map<String, String> headers) {
         long writtenAt = nextTimestamp();
-        Row row = new Row("message " + writtenAt, owner, null, topic, payload);
+        Row row = new Row("message " + writtenAt, owner, null, topic, payload, headers);
         tables.transactions.write(() -> tables.outboxRows.put(row.key(), new OutboxRow(row, writtenAt, false)));
         return row;
     }
@@ -45,7 +50,7 @@ final class InMemoryOutbox implements Outbox {
             Set<String> claimed = new HashSet<>();
             for (int i = 0; i < messages.size(); i++) {
                 Row read = messages.get(i);
-                Row next = new Row(read.key(), owner, ids.get(i), read.topic(), read.payload());
+                Row next = new Row(read.key(), owner, ids.get(i), read.topic(), read.payload(), read.headers());
                 OutboxRow stored = tables.outboxRows.get(read.key());
                 if (stored != null && List.of(read, next).contains(stored.row())) {
                     tables.outboxRows.put(read.key(), new OutboxRow(next, stored.writtenAt(), stored.isLogged()));

@@ -8,6 +8,7 @@ import io.coordination.test.internal.contract.DeadLetterStoreContract;
 import io.coordination.test.internal.contract.DeliveriesContract;
 import io.coordination.test.internal.contract.DurableStoreUnderTest;
 import io.coordination.test.internal.contract.InboxContract;
+import io.coordination.test.internal.contract.ListenerTypesContract;
 import io.coordination.test.internal.contract.OutboxContract;
 import io.coordination.test.internal.contract.TopicLogContract;
 import java.time.Duration;
@@ -69,6 +70,13 @@ class InMemoryStoreContractTests {
     @Nested
     class DeliveriesPort extends DeliveriesContract {
         DeliveriesPort() {
+            super(database);
+        }
+    }
+
+    @Nested
+    class ListenerTypesPort extends ListenerTypesContract {
+        ListenerTypesPort() {
             super(database);
         }
     }

@@ -1,15 +1,12 @@
 package io.coordination.durable;
 
-import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox.Row;
-import io.coordination.channel.Body;
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.InMemoryTables.ListenerRows;
 import io.coordination.durable.InMemoryTables.LogRow;
 import io.coordination.durable.InMemoryTables.OutboxRow;
 import io.coordination.durable.InMemoryTables.TopicRows;
 import io.coordination.durable.KeyTransaction.KeyRow;
-import io.coordination.durable.LogEntry.Redelivery;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -73,7 +70,8 @@ final class InMemoryTables {
             new InMemoryTopicLog(this),
             new InMemoryCursors(this),
             new InMemoryDeliveries(this),
-            new InMemoryDeadLetters(this));
+            new InMemoryDeadLetters(this),
+            new InMemoryListenerTypes());
 
     private final Map<ListenerName, ListenerRows> listeners = new HashMap<>();
     private final LongSupplier clock;
@@ -111,8 +109,8 @@ final class InMemoryTables {
     }
 
     /** Adds a message to the log, without assigning it a position. */
-    void append(String topic, String key, MessageId id, Body payload, Redelivery redelivery) {
-        topic(topic).unsequenced.add(new LogRow(key, now(), new LogEntry(0, id, payload, redelivery)));
+    void append(String topic, String key, LogEntry entry) {
+        topic(topic).unsequenced.add(new LogRow(key, now(), entry));
     }
 
     Stream<LogRow> messages() {

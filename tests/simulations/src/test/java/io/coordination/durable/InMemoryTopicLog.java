@@ -9,6 +9,7 @@ import io.coordination.durable.InMemoryTables.CursorId;
 import io.coordination.durable.InMemoryTables.LogRow;
 import io.coordination.durable.InMemoryTables.OutboxRow;
 import io.coordination.durable.InMemoryTables.TopicRows;
+import io.coordination.work.internal.Headers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +38,16 @@ final class InMemoryTopicLog implements TopicLog {
 
     @Override
     public AddedMessage add(ProcessId owner, String topic, Body payload, Runnable onCommit) {
+        return add(owner, topic, payload, Headers.NONE, onCommit);
+    }
+
+    @Override
+    public AddedMessage add(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
         MessageId id = new MessageId(owner, tables.outbox.nextTimestamp());
-        Row row = new Row("message " + id.number(), owner, null, topic, payload);
+        Row row = new Row("message " + id.number(), owner, null, topic, payload, headers);
         tables.transactions.write(() -> {
             tables.outboxRows.put(row.key(), new OutboxRow(row, id.number(), true));
-            tables.append(topic, row.key(), id, payload, null);
+            tables.append(topic, row.key(), new LogEntry(0, id, payload, null, headers));
         });
         Consumer<Boolean> onOutcome = isCommitted -> {
             if (isCommitted) {
@@ -65,6 +71,11 @@ final class InMemoryTopicLog implements TopicLog {
 
     @Override
     public boolean accept(String topic, ProcessId sender, MessageId id, Body payload) {
+        return accept(topic, sender, id, payload, Headers.NONE);
+    }
+
+    @Override
+    public boolean accept(String topic, ProcessId sender, MessageId id, Body payload, Headers headers) {
         synchronized (tables) {
             if (Envelope.isDurable(id) && announcedAt.containsKey(sender)) {
                 return false;
@@ -72,18 +83,18 @@ final class InMemoryTopicLog implements TopicLog {
             if (tables.outboxRows.values().stream()
                     .noneMatch(stored ->
                             stored.isLogged() && id.equals(stored.row().id()))) {
-                appendOnce(topic, id, payload);
+                appendOnce(topic, id, payload, headers);
             }
             return true;
         }
     }
 
-    private void appendOnce(String topic, MessageId id, Body payload) {
+    private void appendOnce(String topic, MessageId id, Body payload, Headers headers) {
         HighWaterMark mark = marks.get(Map.entry(topic, id.sender()));
         if (mark == null || mark.number() < id.number()) {
             marks.put(Map.entry(topic, id.sender()), new HighWaterMark(id.number(), tables.now()));
             tables.createTopic(topic);
-            tables.append(topic, topic + " " + id, id, payload, null);
+            tables.append(topic, topic + " " + id, new LogEntry(0, id, payload, null, headers));
         }
     }
 
@@ -98,9 +109,13 @@ final class InMemoryTopicLog implements TopicLog {
 
     private void adopt(Row row, long writtenAt, Set<String> logOnlyTopics) {
         if (row.id() == null) {
-            tables.append(row.topic(), row.key(), new MessageId(row.owner(), writtenAt), row.payload(), null);
+            tables.append(
+                    row.topic(),
+                    row.key(),
+                    new LogEntry(
+                            0, new MessageId(row.owner(), writtenAt), row.payload(), null, Headers.of(row.headers())));
         } else {
-            appendOnce(row.topic(), row.id(), row.payload());
+            appendOnce(row.topic(), row.id(), row.payload(), Headers.of(row.headers()));
         }
         if (logOnlyTopics.contains(row.topic())) {
             tables.outboxRows.remove(row.key());
@@ -123,7 +138,8 @@ final class InMemoryTopicLog implements TopicLog {
                         position,
                         row.entry().id(),
                         row.entry().payload(),
-                        row.entry().redelivery());
+                        row.entry().redelivery(),
+                        row.entry().headers());
                 rows.log.put(position, new LogRow(row.key(), row.committedAt(), entry));
             }
             return count;

@@ -15,6 +15,7 @@ import io.coordination.causal.Publishing;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.causal.internal.Messaging;
 import io.coordination.durable.SimulatedShop.Instance;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LocalLeaseStore;
@@ -49,6 +50,7 @@ final class SimulatedShop {
     static final String TOPIC = "sales";
     static final Duration INSTANCE_TIMEOUT = Duration.ofSeconds(30);
     static final Duration RETENTION = Duration.ofMinutes(5);
+    static final Duration UNREADABLE_TIMEOUT = Duration.ofSeconds(90);
 
     /** The time between the dispatch of a listener call and its start. */
     private static final Duration CALL_DELAY = Duration.ofMillis(20);
@@ -76,12 +78,17 @@ final class SimulatedShop {
     private long incarnation;
 
     Instance start(String node, Subscriber<?>... subscribers) {
-        return new Instance(node, Optional::empty, subscribers);
+        return start(node, CODEC, subscribers);
+    }
+
+    /** Starts another version of the application, which reads payloads in its own way. */
+    Instance start(String node, PayloadCodec codec, Subscriber<?>... subscribers) {
+        return new Instance(node, codec, Optional::empty, subscribers);
     }
 
     /** Starts an instance that lacks the tables of the log, and therefore uses only the outbox. */
     Instance startWithoutLog(String node, Subscriber<?>... subscribers) {
-        return new Instance(node, () -> Optional.of("The tables are missing."), subscribers);
+        return new Instance(node, CODEC, () -> Optional.of("The tables are missing."), subscribers);
     }
 
     /** Ships an order in the calling thread's transaction. */
@@ -163,12 +170,17 @@ final class SimulatedShop {
         private final List<Runnable> overdueTasks = new ArrayList<>();
         private boolean isPaused;
 
-        private Instance(String node, Supplier<Optional<String>> tableProblem, Subscriber<?>... subscribers) {
+        private Instance(
+                String node,
+                PayloadCodec codec,
+                Supplier<Optional<String>> tableProblem,
+                Subscriber<?>... subscribers) {
             ProcessId self = new ProcessId(node, ++incarnation);
             Scheduler scheduler = pausableScheduler();
+            Messaging messaging = Messaging.lenient();
             DurableContext context = new DurableContext(
                     self,
-                    CODEC,
+                    codec,
                     tables.store,
                     tableProblem,
                     new Observers<>(List.of()),
@@ -177,7 +189,9 @@ final class SimulatedShop {
                     time,
                     scheduler,
                     INSTANCE_TIMEOUT,
-                    RETENTION);
+                    RETENTION,
+                    UNREADABLE_TIMEOUT,
+                    messaging);
             DistributedLockManager locks = new LockManagerBuilder()
                     .nodeId(node)
                     .store(lockStore)
@@ -187,7 +201,8 @@ final class SimulatedShop {
                     .build();
             topics = new DurableTopics(Set.of(TOPIC), tables.outbox, context, null);
             messages = topics.around(
-                    new SynchronizerBuilder(self, CODEC)
+                    new SynchronizerBuilder(self, codec)
+                            .messaging(messaging)
                             .publishing(Map.of(TOPIC, Publishing.DURABLE), tables.transactions)
                             .outbox(topics.outbox(), locks)
                             .keepDeadLetters(keptDeadLetters)

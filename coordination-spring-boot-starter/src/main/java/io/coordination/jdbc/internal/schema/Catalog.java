@@ -1,7 +1,9 @@
 package io.coordination.jdbc.internal.schema;
 
+import java.sql.Connection;
 import java.util.Locale;
 import java.util.Optional;
+import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.util.StringUtils;
 
 /** Queries for the columns and indexes of a table. All names must be plain identifiers, as they are embedded in SQL. */
@@ -19,6 +21,18 @@ public enum Catalog {
             case "h2" -> Optional.of(H2);
             default -> Optional.empty();
         };
+    }
+
+    /** Returns whether a supported database has a table with the column {@code id}. Causes no SQL error if it has not. */
+    public static boolean hasTable(JdbcOperations jdbc, String table) {
+        return of(String.valueOf(jdbc.execute(
+                        (Connection connection) -> connection.getMetaData().getDatabaseProductName())))
+                .map(catalog -> catalog == POSTGRESQL
+                        ? "select count(to_regclass('" + table + "'))"
+                        : catalog.countColumns(table, "id"))
+                .map(query -> jdbc.queryForObject(query, Long.class))
+                .filter(count -> count > 0)
+                .isPresent();
     }
 
     String countColumns(String table, String column) {

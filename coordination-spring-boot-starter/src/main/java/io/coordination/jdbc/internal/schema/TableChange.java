@@ -15,7 +15,11 @@ public sealed interface TableChange {
      * The changes of all releases, oldest first. A released change must stay as it is. {@code ShippedScriptsTests}
      * generates the scripts from this list.
      */
-    List<TableChange> ALL = List.of(new AddColumn("0.4", "coordination_fence", "used_at", "bigint"));
+    List<TableChange> ALL = List.of(
+            new AddColumn("0.4", "coordination_fence", "used_at", "bigint"),
+            new AddColumn("0.4", "coordination_outbox", "headers", "text"),
+            new AddColumn("0.4", "coordination_outbox_log", "headers", "text"),
+            new AddColumn("0.4", "coordination_outbox_dead_letter", "headers", "text"));
 
     /** The release that introduces the change, such as {@code 0.4}. */
     String release();

@@ -57,7 +57,7 @@ public enum DriverTransactionStatus {
     }
 
     /** Returns the driver's own connection, or the given one if the driver is unknown. */
-    static Connection unwrap(Connection connection) {
+    public static Connection unwrap(Connection connection) {
         try {
             DriverTransactionStatus driver = of(connection);
             return driver == null ? connection : (Connection) connection.unwrap(driver.type);

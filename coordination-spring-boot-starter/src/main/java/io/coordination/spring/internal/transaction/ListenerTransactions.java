@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.transaction;
 
+import io.coordination.ContextPropagator;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.MessageHandler;
 import io.coordination.causal.ReceivedMessage;
@@ -7,10 +8,13 @@ import io.coordination.durable.OncePerApplication;
 import io.coordination.jdbc.JdbcInbox;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.internal.transaction.ListenerTransaction;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.PersistenceException;
 import java.lang.reflect.Method;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
@@ -23,6 +27,7 @@ import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
 import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.util.ClassUtils;
 
 /** Makes the transaction that records a listener's message the one that the listener's method declares. */
 public final class ListenerTransactions {
@@ -43,10 +48,34 @@ public final class ListenerTransactions {
         }
 
         @Override
+        public boolean hasKeys() {
+            return target.hasKeys();
+        }
+
+        @Override
         public @Nullable String key(ReceivedMessage<Object> message) {
             return target.key(message);
         }
     }
+
+    /** Loaded only if Hibernate is present. */
+    private static final class Tenants {
+
+        static boolean areResolvedIn(ListableBeanFactory beans) {
+            return beans.getBeanProvider(EntityManagerFactory.class).stream().anyMatch(Tenants::hasResolver);
+        }
+
+        private static boolean hasResolver(EntityManagerFactory factory) {
+            try {
+                return factory.unwrap(SessionFactoryImplementor.class).getCurrentTenantIdentifierResolver() != null;
+            } catch (PersistenceException otherProvider) {
+                return false;
+            }
+        }
+    }
+
+    private static final boolean HAS_HIBERNATE =
+            ClassUtils.isPresent("org.hibernate.Session", ListenerTransactions.class.getClassLoader());
 
     private final ListableBeanFactory beans;
     private final Method method;
@@ -64,6 +93,13 @@ public final class ListenerTransactions {
 
     /** Returns a handler that declares the method's transaction, or the given one if there is none to declare. */
     public MessageHandler<Object> declare(String name, MessageHandler<Object> handler, @Nullable Inbox inbox) {
+        if (HAS_HIBERNATE
+                && beans.getBeanNamesForType(ContextPropagator.class, true, false).length == 0
+                && Tenants.areResolvedIn(beans)) {
+            onMismatch.accept(
+                    "Hibernate selects its tenant when the transaction begins, which is before the listener runs, so"
+                            + " its writes would go to the default tenant. Define a ContextPropagator bean that saves and restores the tenant.");
+        }
         if (handler instanceof OncePerApplication<Object> once) {
             JdbcOutbox outbox = beans.getBeanProvider(JdbcOutbox.class).getIfUnique();
             ListenerTransaction transaction = outbox == null ? null : read(name, outbox::isStoredIn);

@@ -5,3 +5,21 @@ set @coordination_change = if((select count(*) from INFORMATION_SCHEMA.COLUMNS w
 prepare coordination_change from @coordination_change;
 execute coordination_change;
 deallocate prepare coordination_change;
+
+-- Changes coordination_outbox, unless that has been done.
+set @coordination_change = if((select count(*) from INFORMATION_SCHEMA.COLUMNS where TABLE_SCHEMA = schema() and TABLE_NAME = 'coordination_outbox' and COLUMN_NAME = 'headers') = 0, 'alter table coordination_outbox add column headers text', 'do 0');
+prepare coordination_change from @coordination_change;
+execute coordination_change;
+deallocate prepare coordination_change;
+
+-- Changes coordination_outbox_log, unless that has been done.
+set @coordination_change = if((select count(*) from INFORMATION_SCHEMA.COLUMNS where TABLE_SCHEMA = schema() and TABLE_NAME = 'coordination_outbox_log' and COLUMN_NAME = 'headers') = 0, 'alter table coordination_outbox_log add column headers text', 'do 0');
+prepare coordination_change from @coordination_change;
+execute coordination_change;
+deallocate prepare coordination_change;
+
+-- Changes coordination_outbox_dead_letter, unless that has been done.
+set @coordination_change = if((select count(*) from INFORMATION_SCHEMA.COLUMNS where TABLE_SCHEMA = schema() and TABLE_NAME = 'coordination_outbox_dead_letter' and COLUMN_NAME = 'headers') = 0, 'alter table coordination_outbox_dead_letter add column headers text', 'do 0');
+prepare coordination_change from @coordination_change;
+execute coordination_change;
+deallocate prepare coordination_change;

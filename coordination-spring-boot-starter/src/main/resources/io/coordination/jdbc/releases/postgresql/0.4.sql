@@ -2,3 +2,12 @@
 
 -- Changes coordination_fence, unless that has been done.
 do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_fence''::regclass and attname = ''used_at'') = 0 then alter table coordination_fence add column used_at bigint; end if; end';
+
+-- Changes coordination_outbox, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox add column headers text; end if; end';
+
+-- Changes coordination_outbox_log, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox_log''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox_log add column headers text; end if; end';
+
+-- Changes coordination_outbox_dead_letter, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox_dead_letter''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox_dead_letter add column headers text; end if; end';

@@ -72,6 +72,27 @@ public abstract class DeadLetterStoreContract {
     }
 
     @Test
+    void headersAreStoredAndRedelivered() {
+        StoredDeadLetter withHeaders = new StoredDeadLetter(
+                "h",
+                letter.topic(),
+                letter.listener(),
+                "worker",
+                letter.message(),
+                letter.payload(),
+                1,
+                "",
+                letter.failedAt(),
+                SalesTopic.LARGEST_HEADERS);
+        deadLetters.put(withHeaders);
+        assertThat(deadLetters.find(ALL, 9)).containsExactly(withHeaders);
+
+        assertThat(deadLetters.moveToLog(withHeaders)).isNotNull();
+
+        assertThat(sales.entries()).extracting(LogEntry::headers).containsExactly(SalesTopic.LARGEST_HEADERS);
+    }
+
+    @Test
     void specialCharactersCauseNoFailure() {
         deadLetters.put(letter("a", SHIPPING, 1, "No address for \0 € 😀"));
 

@@ -14,8 +14,10 @@ import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicLog;
 import io.coordination.durable.TopicProgress;
+import io.coordination.work.internal.Headers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +25,11 @@ import java.util.stream.Stream;
 record SalesTopic(DurableStore store) {
 
     static final String TOPIC = "sales";
+    static final Headers LARGEST_HEADERS = Headers.of(Map.of(
+            "a",
+            "'\0😀" + "x".repeat(Headers.MAX_BYTES - 7),
+            Headers.OWN_PREFIX,
+            "x".repeat(Headers.MAX_BYTES - Headers.OWN_PREFIX.length())));
     static final ProcessId WEB = new ProcessId("web", 1);
     static final ListenerName SHIPPING = new ListenerName(TOPIC, "shipping");
     static final ListenerName INVOICES = new ListenerName(TOPIC, "invoices");

@@ -65,6 +65,18 @@ public abstract class TopicLogContract {
     }
 
     @Test
+    void headersAreKeptOnEveryWayIntoTheLog() {
+        Object unusedAdded = log.add(WEB, TOPIC, body("added"), SalesTopic.LARGEST_HEADERS, () -> {});
+        boolean unusedAccepted =
+                log.accept(TOPIC, OLD, new MessageId(OLD, 1), body("accepted"), SalesTopic.LARGEST_HEADERS);
+        Object unusedRow = outbox.add(OLD, TOPIC, body("adopted"), SalesTopic.LARGEST_HEADERS);
+        assertThat(outbox.first(OLD, 9)).extracting(Outbox.Row::headers).containsExactly(SalesTopic.LARGEST_HEADERS);
+        log.adopt(OLD, Set.of());
+
+        assertThat(sales.entries()).hasSize(3).extracting(LogEntry::headers).containsOnly(SalesTopic.LARGEST_HEADERS);
+    }
+
+    @Test
     void positionsAreAssignedAndReadInPages() {
         Stream.of("a", "b", "c", "d", "e").forEach(sales::add);
         Object unused = log.add(WEB, "prices", body("tea"), () -> {});

@@ -1,0 +1,67 @@
+package io.coordination.causal.internal;
+
+import io.coordination.work.internal.Headers;
+import io.coordination.work.internal.TypePolicy;
+import io.coordination.work.internal.WorkContext;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * The parts that the broadcast and the log of durable topics share: the rules for types, the context, and the types
+ * that the subscribers of this instance declare. Thread-safe.
+ */
+public final class Messaging {
+
+    /** The header with the {@link Verification#notes} of the payload. */
+    public static final String NOTES_HEADER = Headers.OWN_PREFIX + "notes";
+
+    /** This header is present if a subscriber on the publishing instance declares the type of the payload. */
+    public static final String DECLARED_HEADER = Headers.OWN_PREFIX + "declared";
+
+    private final TypePolicy policy;
+    private final WorkContext context;
+    private final Map<String, List<String>> declaredNamesByTopic = new ConcurrentHashMap<>();
+
+    public Messaging(TypePolicy policy, WorkContext context) {
+        this.policy = policy;
+        this.context = context;
+    }
+
+    /** Returns parts that only warn about types, and carry no context. */
+    public static Messaging lenient() {
+        return new Messaging(new TypePolicy(false), WorkContext.NONE);
+    }
+
+    public TypePolicy policy() {
+        return policy;
+    }
+
+    public WorkContext context() {
+        return context;
+    }
+
+    /** Records the type of a subscriber. Returns an action that removes it. */
+    public Runnable declare(String topic, Type type) {
+        List<String> names = TypeNames.declaredBy(type);
+        update(topic, declared -> declared.addAll(names));
+        return () -> update(topic, declared -> names.forEach(declared::remove));
+    }
+
+    private void update(String topic, Consumer<List<String>> change) {
+        declaredNamesByTopic.compute(topic, (key, previous) -> {
+            List<String> declared = new ArrayList<>(previous == null ? List.of() : previous);
+            change.accept(declared);
+            return declared.isEmpty() ? null : declared;
+        });
+    }
+
+    /** Whether a subscriber on this instance declares one of the type names. */
+    public boolean isDeclared(String topic, List<String> names) {
+        return !Collections.disjoint(declaredNamesByTopic.getOrDefault(topic, List.of()), names);
+    }
+}

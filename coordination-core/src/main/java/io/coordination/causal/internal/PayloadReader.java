@@ -1,0 +1,193 @@
+package io.coordination.causal.internal;
+
+import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.Subscriber;
+import io.coordination.channel.Body;
+import io.coordination.work.internal.Headers;
+import io.coordination.work.internal.IncompatibleValueException;
+import java.lang.reflect.Type;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a message is meant for one subscriber, and reads its payload. The broadcast and the log of durable
+ * topics both use it. Thread-safe.
+ */
+public final class PayloadReader {
+
+    private final Subscriber<?> subscriber;
+    private final PayloadCodec codec;
+    private final Messaging messaging;
+    private final List<String> declaredNames;
+    private final List<String> supertypeNames;
+
+    /** Recognizes the other types of this instance's subscribers by their fields, for messages without a name. */
+    private final Predicate<Body> hasOtherType;
+
+    /** The same for those of the other types that share a name with the subscriber's. */
+    private final Predicate<Body> hasOtherTypeOfSameName;
+
+    /** @param topicTypes the types of all subscribers of the topic on this instance */
+    public PayloadReader(Subscriber<?> subscriber, List<Type> topicTypes, PayloadCodec codec, Messaging messaging) {
+        this.subscriber = subscriber;
+        this.codec = codec;
+        this.messaging = messaging;
+        this.declaredNames = TypeNames.declaredBy(subscriber.type());
+        this.supertypeNames = TypeNames.withSupertypes(subscriber.type());
+        this.hasOtherType = codec.otherTypesFilter(subscriber.type(), topicTypes);
+        this.hasOtherTypeOfSameName = codec.otherTypesFilter(
+                subscriber.type(),
+                topicTypes.stream()
+                        .filter(other -> !Collections.disjoint(TypeNames.declaredBy(other), declaredNames))
+                        .toList());
+    }
+
+    /** Whether the message and the subscriber's type both have names, and share none. */
+    public boolean hasOtherName(Headers headers) {
+        List<String> names = TypeNames.in(headers);
+        return !names.isEmpty() && !declaredNames.isEmpty() && Collections.disjoint(names, declaredNames);
+    }
+
+    /**
+     * Returns the payload, or null if the message is not meant for this subscriber.
+     *
+     * @param registered the type names that each listener of the topic has declared in any version, as far as known
+     * @throws IncompatibleValueException if another version of the application may be able to read the payload
+     */
+    public @Nullable Object read(Body payload, Headers headers, Map<String, Set<String>> registered) throws Exception {
+        if (subscriber.type() == Body.class) {
+            return payload;
+        }
+        if (hasOtherName(headers)) {
+            return readOtherName(payload, headers, registered);
+        }
+        boolean isNamed = !headers.getOrDefault(TypeNames.HEADER, "").isEmpty();
+        if (isNamed && !declaredNames.isEmpty()) {
+            return matches(hasOtherTypeOfSameName, payload) ? null : requireUnchanged(check(payload, headers));
+        }
+        if (matches(hasOtherType, payload)) {
+            return null;
+        }
+        boolean isSameKind = headers.containsKey(TypeNames.HEADER) && !isNamed && declaredNames.isEmpty();
+        PayloadChecks.Reading reading = isSameKind ? check(payload, headers) : checkWithoutWaiting(payload, headers);
+        String change = reading.change();
+        if (change != null) {
+            messaging.policy().report(subject(), change);
+        }
+        return reading.value();
+    }
+
+    private @Nullable Object readOtherName(Body payload, Headers headers, Map<String, Set<String>> registered)
+            throws Exception {
+        List<String> names = TypeNames.in(headers);
+        boolean isStrict = messaging.policy().isStrict();
+        boolean isDeclaredHere = messaging.isDeclared(subscriber.topic(), names);
+        Set<String> formerlyDeclared = new HashSet<>(registered.getOrDefault(subscriber.name(), Set.of()));
+        // A listener that has declared a supertype before now wants only some of its subtypes
+        supertypeNames.forEach(formerlyDeclared::remove);
+        if (!isDeclaredHere && !Collections.disjoint(formerlyDeclared, names)) {
+            if (isStrict) {
+                throw new IncompatibleValueException(
+                        "Another version of the listener declares the type " + names.get(0) + ", but this one declares "
+                                + declaredNames.get(0) + ". " + renameAdvice(names)
+                                + " If the listener no longer handles that type, give the listener a new name.",
+                        null);
+            }
+            return requireUnchanged(check(payload, headers));
+        }
+        boolean hasListener = isDeclaredHere
+                || headers.containsKey(Messaging.DECLARED_HEADER)
+                || registered.values().stream().anyMatch(declared -> !Collections.disjoint(declared, names));
+        if (isStrict) {
+            if (!hasListener) {
+                messaging
+                        .policy()
+                        .warnOnce("No known listener of the topic \"" + subscriber.topic() + "\" declares the type "
+                                + names.get(0) + ", so its messages are skipped. " + renameAdvice(names));
+            }
+            return null;
+        }
+        return matches(hasOtherType, payload) ? null : readAsOtherClass(payload, headers, hasListener);
+    }
+
+    /** Released programs may read a payload as another class on purpose. */
+    private @Nullable Object readAsOtherClass(Body payload, Headers headers, boolean hasListener) throws Exception {
+        PayloadChecks.Reading reading = hasListener ? checkWithoutWaiting(payload, headers) : check(payload, headers);
+        if (hasListener && reading.hasOtherFields()) {
+            return null;
+        }
+        String name = TypeNames.in(headers).get(0);
+        messaging
+                .policy()
+                .warnOnce(subject() + " declares the type " + declaredNames.get(0)
+                        + ", but also gets the messages of the type " + name
+                        + ". If that is intended, annotate its class with"
+                        + " @MessageType(formerNames = \"" + name + "\"). Otherwise set coordination.strict-types=true."
+                        + (reading.change() == null ? "" : " " + reading.change()));
+        return reading.value();
+    }
+
+    /** Reads as much of a payload as possible, which may be enough to find its key. */
+    public Object readPartially(Body payload) throws Exception {
+        PayloadChecks checks = codec.checks();
+        return checks == null ? readUnchecked(payload) : checks.readPartially(payload, subscriber.type());
+    }
+
+    private PayloadChecks.Reading check(Body payload, Headers headers) throws Exception {
+        PayloadChecks checks = codec.checks();
+        if (checks != null) {
+            return checks.read(payload, subscriber.type(), headers.getOrDefault(Messaging.NOTES_HEADER, ""));
+        }
+        try {
+            return new PayloadChecks.Reading(readUnchecked(payload), null, false);
+        } catch (Exception failure) {
+            throw new IncompatibleValueException(
+                    "The PayloadCodec cannot read the payload as "
+                            + subscriber.type().getTypeName() + ". Start a version that can read it.",
+                    failure);
+        }
+    }
+
+    /** Throws the codec's own exception, because nothing suggests that another version could read the payload. */
+    private PayloadChecks.Reading checkWithoutWaiting(Body payload, Headers headers) throws Exception {
+        try {
+            return check(payload, headers);
+        } catch (IncompatibleValueException incompatible) {
+            throw incompatible.getCause() instanceof Exception cause ? cause : incompatible;
+        }
+    }
+
+    private Object readUnchecked(Body payload) throws Exception {
+        return codec.read(payload.array(), payload.offset(), payload.length(), subscriber.type());
+    }
+
+    private static Object requireUnchanged(PayloadChecks.Reading reading) {
+        String change = reading.change();
+        if (change != null) {
+            throw new IncompatibleValueException(change, null);
+        }
+        return reading.value();
+    }
+
+    private static boolean matches(Predicate<Body> filter, Body payload) {
+        try {
+            return filter.test(payload);
+        } catch (RuntimeException malformed) {
+            // Reading the payload fails too, with a better message
+            return false;
+        }
+    }
+
+    private String subject() {
+        return "The listener \"" + subscriber.name() + "\"";
+    }
+
+    private static String renameAdvice(List<String> names) {
+        return "If the class was renamed, annotate it with @MessageType(formerNames = \"" + names.get(0) + "\").";
+    }
+}

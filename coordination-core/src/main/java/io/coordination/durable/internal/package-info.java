@@ -1,0 +1,5 @@
+/** Parts of durable topics that the stores implement. Not for applications: any release may change them. */
+@NullMarked
+package io.coordination.durable.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,82 @@
+package io.coordination.journal;
+
+import io.coordination.journal.internal.Fingerprint;
+import io.coordination.work.internal.Headers;
+import io.coordination.work.internal.Utf8;
+import java.util.HexFormat;
+import java.util.Map;
+
+/**
+ * The arguments or the result of a step, as the journal stores them: a JSON array, and headers on a second line.
+ * Release 0.3 stops reading at the end of the array.
+ *
+ * @param json empty if no values are stored
+ */
+record StoredValues(String json, Headers headers) {
+
+    static final StoredValues NONE = new StoredValues("", Headers.NONE);
+
+    /** The header with the {@link Verification#notes} of the values. */
+    static final String NOTES = Headers.OWN_PREFIX + "notes";
+
+    /** The header with the {@link Fingerprint#portable} fingerprint of the call. */
+    private static final String FINGERPRINT = Headers.OWN_PREFIX + "fingerprint";
+
+    /** This header is present if the array is only there for release 0.3. */
+    private static final String NO_VALUES = Headers.OWN_PREFIX + "empty";
+
+    static StoredValues parse(String text) {
+        int separator = text.endsWith("]") ? -1 : text.lastIndexOf('\n');
+        if (separator < 0) {
+            return new StoredValues(text, Headers.NONE);
+        }
+        Headers headers = Headers.fromBase64(text.substring(separator + 1));
+        return new StoredValues(headers.containsKey(NO_VALUES) ? "" : text.substring(0, separator), headers);
+    }
+
+    String toText() {
+        if (headers.isEmpty()) {
+            return json;
+        }
+        return json.isEmpty()
+                ? "[null]\n" + headers.withOptional(Map.of(NO_VALUES, "")).toBase64()
+                : json + "\n" + headers.toBase64();
+    }
+
+    /** Returns a copy with a header, unless its value is empty. */
+    StoredValues with(String header, String value) {
+        return value.isEmpty() ? this : new StoredValues(json, headers.withOptional(Map.of(header, value)));
+    }
+
+    String header(String name) {
+        return headers.getOrDefault(name, "");
+    }
+
+    StoredValues withFingerprint(Fingerprint fingerprint) {
+        return with(FINGERPRINT, fingerprint.portable());
+    }
+
+    /** Whether a step was called with the same arguments. They are erased at its end, so its result has the fingerprint too. */
+    static boolean hasSameArguments(StoredStep step, Fingerprint fingerprint) {
+        if (step.intent().fingerprint().equals(fingerprint.exact())) {
+            return true;
+        }
+        End end = step.end();
+        String text = step.intent().arguments().isEmpty() && end != null
+                ? end.result()
+                : step.intent().arguments();
+        return fingerprint.matchesPortable().test(parse(text).header(FINGERPRINT));
+    }
+
+    /** Returns the size of the JSON in UTF-8. The journal escapes all but ASCII, which does not count. */
+    int size() {
+        int size = 0;
+        for (int i = 0; i < json.length(); i++) {
+            int length = json.charAt(i) != '\\' ? 1 : json.charAt(i + 1) == 'u' ? 6 : 2;
+            char escaped = length == 6 ? (char) HexFormat.fromHexDigits(json, i + 2, i + 6) : 0;
+            size += escaped < 0x80 ? length : Utf8.length(escaped);
+            i += length - 1;
+        }
+        return size;
+    }
+}

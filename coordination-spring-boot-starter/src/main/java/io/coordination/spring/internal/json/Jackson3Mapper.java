@@ -1,0 +1,294 @@
+package io.coordination.spring.internal.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.coordination.channel.Body;
+import java.lang.reflect.Type;
+import java.time.Month;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.PropertyNamingStrategies.NamingBase;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.SerializationContexts;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.introspect.AnnotationIntrospectorPair;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
+
+/** A {@link Mapper} for Jackson 3. */
+public final class Jackson3Mapper implements Mapper {
+
+    private final JsonMapper mapper;
+
+    /** The application's setting, which the fingerprints of earlier releases depend on. */
+    private final boolean writesContextTimeZone;
+
+    private Jackson3Mapper(JsonMapper.Builder builder, boolean writesContextTimeZone) {
+        this.mapper = builder.build();
+        this.writesContextTimeZone = writesContextTimeZone;
+    }
+
+    private Mapper derive(JsonMapper.Builder builder) {
+        return new Jackson3Mapper(builder, writesContextTimeZone);
+    }
+
+    public static Mapper of(BeanFactory beans) {
+        return of(beans.getBeanProvider(JsonMapper.class)
+                .getIfUnique(() -> JsonMapper.builder().findAndAddModules().build()));
+    }
+
+    public static Mapper internal() {
+        return of(new JsonMapper());
+    }
+
+    /** @param original the mapper whose modules and settings are copied; it is not modified */
+    public static Mapper of(JsonMapper original) {
+        JsonMapper.Builder builder = original.rebuild();
+        // Keep custom serialization contexts if the application has set them
+        if (builder.serializationContexts().getClass() == SerializationContexts.DefaultImpl.class) {
+            builder.serializationContexts(new ErasedTypeIds());
+        }
+        if (!builder.isEnabled(DateTimeFeature.ONE_BASED_MONTHS)) {
+            // Other instances would read a zero-based index as the previous month
+            builder.addModule(
+                    new SimpleModule("coordination-months").addSerializer(Month.class, ToStringSerializer.instance));
+        }
+        return new Jackson3Mapper(
+                builder.deactivateDefaultTyping()
+                        .addHandler(new Jackson3Inspection.UnknownProperties())
+                        .annotationIntrospector(new Jackson3Inspection.ReportingUnknown(
+                                new Jackson3Aliases(),
+                                AnnotationIntrospectorPair.create(
+                                        builder.annotationIntrospector(), new DeducedTypes())))
+                        // A validator without rules allows no types
+                        .polymorphicTypeValidator(
+                                BasicPolymorphicTypeValidator.builder().build())
+                        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                        .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                        .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                        .disable(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
+                        .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID),
+                original.serializationConfig().isEnabled(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE));
+    }
+
+    @Override
+    public Mapper forJournal() {
+        return derive(mapper.rebuild()
+                .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+                .disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRAP_ROOT_VALUE)
+                .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.UNWRAP_ROOT_VALUE)
+                .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS, DateTimeFeature.WRITE_DURATIONS_AS_TIMESTAMPS));
+    }
+
+    @Override
+    public Mapper forFingerprints() {
+        return derive(mapper.rebuild()
+                .configure(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE, writesContextTimeZone)
+                .propertyNamingStrategy(new LowerCaseStrategy()));
+    }
+
+    @Override
+    public Mapper convertingValues(Map<Class<?>, Function<Object, String>> converters) {
+        SimpleModule module = new SimpleModule("coordination-values");
+        converters.forEach((type, converter) -> module.addSerializer(type, new StringValueSerializer(converter)));
+        return derive(mapper.rebuild().addModule(module));
+    }
+
+    @Override
+    public Mapper convertingKeys(Map<Class<?>, Function<Object, String>> converters) {
+        SimpleModule module = new SimpleModule("coordination-keys");
+        converters.forEach((type, converter) -> module.addKeySerializer(type, new StringValueSerializer(converter) {
+            @Override
+            public void serialize(Object key, JsonGenerator json, SerializationContext context) {
+                json.writeName(converter.apply(key));
+            }
+        }));
+        return derive(mapper.rebuild().addModule(module));
+    }
+
+    @Override
+    public Mapper writingAllFields() {
+        JsonMapper.Builder builder = mapper.rebuild();
+        return derive(builder.enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS)
+                .annotationIntrospector(new Jackson3Inspection.IncludingAll(builder.annotationIntrospector())));
+    }
+
+    @Override
+    public byte[] write(Object value) {
+        return mapper.writeValueAsBytes(value);
+    }
+
+    @Override
+    public @Nullable Object read(byte[] array, int offset, int length, Type type) {
+        return mapper.readValue(array, offset, length, mapper.constructType(type));
+    }
+
+    @Override
+    public @Nullable Object read(
+            byte[] json, Type type, List<@Nullable Class<?>> scalarClasses, Set<String> unknownProperties) {
+        ObjectReader reader = mapper.readerFor(mapper.constructType(type))
+                .withAttribute(Jackson3Inspection.UnknownProperties.class, unknownProperties);
+        return scalarClasses.isEmpty()
+                ? reader.readValue(json)
+                : reader.readValue(Jackson3Inspection.convertScalars(mapper, json, scalarClasses));
+    }
+
+    @Override
+    public @Nullable Object readPartially(byte[] json, Type type) {
+        return mapper.readerFor(mapper.constructType(type))
+                .with(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+                .without(DeserializationFeature.FAIL_ON_INVALID_SUBTYPE)
+                .readValue(json);
+    }
+
+    @Override
+    public List<String> pathOf(RuntimeException failure) {
+        return failure instanceof JacksonException jackson
+                ? jackson.getPath().stream()
+                        .map(JacksonException.Reference::getPropertyName)
+                        .filter(Objects::nonNull)
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public @Nullable Map<String, String> writtenProperties(Class<?> type) {
+        return Jackson3Inspection.writtenProperties(mapper, type);
+    }
+
+    @Override
+    public @Nullable Object readPlain(byte[] json) {
+        return JsonMapper.shared()
+                .readerFor(Object.class)
+                .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .readValue(json);
+    }
+
+    @Override
+    public boolean hasProperty(Body json, Predicate<String> name) {
+        try (JsonParser parser = mapper.createParser(json.array(), json.offset(), json.length())) {
+            parser.nextToken();
+            for (String next = parser.nextName(); next != null; next = parser.nextName()) {
+                if (name.test(next)) {
+                    return true;
+                }
+                parser.nextToken();
+                parser.skipChildren();
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public boolean omitsProperties() {
+        Include inclusion =
+                mapper.serializationConfig().getDefaultPropertyInclusion().getValueInclusion();
+        return inclusion != Include.ALWAYS && inclusion != Include.USE_DEFAULTS;
+    }
+
+    @Override
+    public List<String> propertyNames(Type declared) {
+        JavaType type = mapper.constructType(declared);
+        if (type.isAbstract() || type.isContainerType()) {
+            return List.of();
+        }
+        DeserializationConfig config = mapper.deserializationConfig();
+        ClassIntrospector classIntrospector = config.classIntrospectorInstance();
+        var annotated = classIntrospector.introspectClassAnnotations(type);
+        var annotations = config.getAnnotationIntrospector();
+        var description = classIntrospector.introspectForDeserialization(type, annotated);
+        if (annotations.findDeserializer(config, annotated) != null
+                || annotations.findPolymorphicTypeInfo(config, annotated) != null
+                || description.findAnySetterAccessor() != null
+                || description.findJsonValueAccessor() != null) {
+            return List.of();
+        }
+        List<String> names = new ArrayList<>();
+        for (BeanPropertyDefinition property : description.findProperties()) {
+            if (property.getPrimaryMember() != null
+                    && annotations.findUnwrappingNameTransformer(config, property.getPrimaryMember()) != null) {
+                return List.of();
+            }
+            names.add(property.getName());
+            property.findAliases().forEach(alias -> names.add(alias.getSimpleName()));
+        }
+        return names;
+    }
+
+    @Override
+    public ResolvedType resolve(Type declared) {
+        JavaType type = mapper.constructType(declared);
+        return new ResolvedType(
+                type.toCanonical(),
+                type.getRawClass(),
+                type.getContentType(),
+                member -> mapper.getTypeFactory().resolveMemberType(member, type.getBindings()));
+    }
+
+    @Override
+    public @Nullable Exception findDefinitionFailure(Type type) {
+        try {
+            Object unused = mapper.readValue("{}", mapper.constructType(type));
+            return null;
+        } catch (RuntimeException failure) {
+            // Other failures are caused by the empty test input
+            return failure instanceof InvalidDefinitionException ? failure : null;
+        }
+    }
+
+    private static class StringValueSerializer extends ValueSerializer<Object> {
+
+        private final Function<Object, String> converter;
+
+        StringValueSerializer(Function<Object, String> converter) {
+            this.converter = converter;
+        }
+
+        @Override
+        public void serialize(Object value, JsonGenerator json, SerializationContext context) {
+            json.writeString(converter.apply(value));
+        }
+
+        @Override
+        public void serializeWithType(
+                Object value, JsonGenerator json, SerializationContext context, TypeSerializer typeSerializer) {
+            serialize(value, json, context);
+        }
+    }
+
+    /** A lower-case naming strategy that, unlike Jackson's own, does not depend on the default locale. */
+    private static final class LowerCaseStrategy extends NamingBase {
+
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected String translate(String name) {
+            return name.toLowerCase(Locale.ROOT);
+        }
+    }
+}
