@@ -49,6 +49,7 @@
                 <module>system/kotlin</module>
                 <module>system/r2dbc</module>
                 <module>system/neighbours</module>
+                <module>system/tracing</module>
                 <module>system/linkage</module>
                 <module>system/sample</module>
             </modules>
