@@ -13,6 +13,7 @@ import javax.tools.SimpleJavaFileObject;
 final class ExampleClass extends SimpleJavaFileObject {
 
     private static final String IMPORTS = """
+            import com.fasterxml.jackson.annotation.JsonIgnore;
             import io.coordination.*;
             import io.coordination.annotation.*;
             import io.coordination.causal.*;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.PublishOptions;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.micrometer.core.instrument.Gauge;
@@ -73,15 +74,20 @@ class DurableListenersOverHttpTests {
 
         JsonNode letters = get("deadletters?subscriber=shipping").path("deadLetters");
         assertThat(letters.findValuesAsString("payload")).allMatch(payload -> payload.contains("secret"));
+        assertThat(letters.findValuesAsString("headers"))
+                .hasSize(3)
+                .allMatch(text -> text.matches("\\{tenant=secret.+<b>}"));
         assertThat(letters.findValuesAsString("node")).containsExactly("worker", "worker", "worker");
         assertThat(get("deadletters?limit=2").path("deadLetters")).hasSize(2);
         eventually(() -> {
             JsonNode reported = get("coordination?name=sales").path("durable").path("deadLetters");
             assertThat(reported.findValuesAsString("failure")).hasSize(3).allMatch(text -> text.contains("No carrier"));
             assertThat(reported.findValues("payload")).isEmpty();
+            assertThat(reported.findValues("headers")).isEmpty();
             assertThat(gauge("dead.letters.stored")).isEqualTo(3);
             assertThat(gauge("dead.letters.kept")).isEqualTo(3);
             assertThat(page().path("storedDeadLetters")).hasSize(3);
+            assertThat(page().path("storedDeadLetters").toString()).contains("tenant=secret");
             assertThat(page().path("deadLetters")).isEmpty();
             assertThat(problemMessages())
                     .singleElement()
@@ -279,8 +285,11 @@ class DurableListenersOverHttpTests {
     private static void publish(ConfigurableApplicationContext instance, String topic, int count) {
         CrossInstanceSynchronizer synchronizer = instance.getBean(CrossInstanceSynchronizer.class);
         instance.getBean(TransactionTemplate.class)
-                .executeWithoutResult(transaction ->
-                        IntStream.range(0, count).forEach(number -> synchronizer.publish(topic, "secret " + number)));
+                .executeWithoutResult(transaction -> IntStream.range(0, count)
+                        .forEach(number -> synchronizer.publish(
+                                topic,
+                                "secret " + number,
+                                PublishOptions.defaults().withHeader("tenant", "secret\n<b>"))));
     }
 
     private static void failToShip(ConfigurableApplicationContext instance, int count) {

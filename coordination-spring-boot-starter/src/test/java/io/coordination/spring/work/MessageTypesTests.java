@@ -236,6 +236,20 @@ class MessageTypesTests {
     }
 
     @Test
+    void retiringItsListenersMakesAFollowedTopicOrdinaryAgain() {
+        deployments.start(List.of(Shipping.class)).stop();
+        Instance follower = deployments.start(List.of(), V2);
+        eventually(() -> assertThat(follower.bean(DurableListeners.class).retire("orders", "shipping"))
+                .isTrue());
+        follower.stop();
+
+        deployments.start(List.of(), V2).publish("orders", new Placed("1", 700));
+
+        assertThat(deployments.jdbc.queryForList("select id from coordination_outbox_log"))
+                .isEmpty();
+    }
+
+    @Test
     void tablesOfRelease03WorkAsBeforeButRefuseHeaders(CapturedOutput output) {
         deployments.start(List.of(), DURABLE).stop();
         Stream.of("", "_log", "_dead_letter")

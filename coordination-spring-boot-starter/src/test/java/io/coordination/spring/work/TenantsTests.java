@@ -9,6 +9,7 @@ import io.coordination.ContextPropagator;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.PublishOptions;
 import io.coordination.jdbc.MariaDb;
 import io.coordination.jdbc.MySql;
 import io.coordination.jdbc.Postgres;
@@ -22,17 +23,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Tests applications whose plain {@code DataSource} selects the schema or the database of a tenant. */
@@ -99,6 +107,11 @@ class TenantsTests {
         @CausalListener(topic = "sales", oncePerApplication = true)
         public void ship(String order) {
             write("shipped " + order);
+        }
+
+        @CausalListener(topic = "news", exactlyOnce = true)
+        public void read(String news) {
+            write("read " + news);
         }
 
         @CausalListener(topic = "sales", exactlyOnce = true)
@@ -193,10 +206,55 @@ class TenantsTests {
         instance.bean(Sales.class).count("tea");
         instance.bean(Sales.class).count("tea");
 
-        assertThat(entries()).containsExactlyInAnyOrder("cancelled tea", "counted tea");
+        instance.publish("news", "tea");
+        TENANT.remove();
+        instance.publish("sales", "milk", PublishOptions.defaults().withHeader("tenant", "north"));
+        TENANT.set("north");
+
+        eventually(() -> assertThat(output).contains("cannot record its message"));
+        eventually(() -> assertThat(entries())
+                .containsExactlyInAnyOrder("cancelled tea", "counted tea", "read tea", "mailed milk"));
         assertThat(deployments.jdbc.queryForList(
                         "select id from coordination_outbox_log union select id from coordination_operation_end"))
                 .isEmpty();
         assertThat(output).contains("records its success after its transaction");
+    }
+
+    @Test
+    void hibernateTenantsRequireAPropagator(CapturedOutput output) {
+        deployments = new Deployments();
+        LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
+        factory.setDataSource(deployments.jdbc.getDataSource());
+        factory.setManagedTypes(PersistenceManagedTypes.of());
+        factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+        factory.getJpaPropertyMap()
+                .put("hibernate.tenant_identifier_resolver", new CurrentTenantIdentifierResolver<String>() {
+                    @Override
+                    public String resolveCurrentTenantIdentifier() {
+                        return Objects.requireNonNullElse(TENANT.get(), "default");
+                    }
+
+                    @Override
+                    public boolean validateExistingCurrentSessions() {
+                        return false;
+                    }
+                });
+        factory.afterPropertiesSet();
+        Consumer<GenericApplicationContext> beans = context -> {
+            context.getBeanFactory().registerSingleton("entityManagerFactory", factory.getObject());
+            context.registerBean(Sales.class);
+        };
+
+        deployments.start(beans).stop();
+
+        assertThat(output).contains("Define a ContextPropagator bean");
+        assertThatThrownBy(() -> deployments.start(beans, Deployments.V2))
+                .hasMessageContaining("Define a ContextPropagator bean");
+        assertThat(deployments
+                        .start(beans.andThen(context -> context.registerBean(TenantPropagator.class)), Deployments.V2)
+                        .context()
+                        .isRunning())
+                .isTrue();
+        factory.destroy();
     }
 }

@@ -36,6 +36,13 @@ final class ClassModel {
 
     private static final List<String> PLATFORM_PACKAGES = List.of("java.", "javax.", "jdk.", "sun.", "kotlin.");
 
+    private static final ClassValue<Boolean> IS_PLATFORM = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return type.isPrimitive() || PLATFORM_PACKAGES.stream().anyMatch(type.getName()::startsWith);
+        }
+    };
+
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
@@ -59,7 +66,7 @@ final class ClassModel {
     }
 
     static boolean isPlatform(Class<?> type) {
-        return type.isPrimitive() || PLATFORM_PACKAGES.stream().anyMatch(type.getName()::startsWith);
+        return IS_PLATFORM.get(type);
     }
 
     /** Returns the accessible fields whose values must not be lost. */
