@@ -27,7 +27,8 @@ public interface PayloadCodec {
      * Deserializes a payload. Never returns null.
      *
      * @param bytes the result of {@link #write} in this or another process
-     * @throws Exception if the bytes are not of the given type, in which case the message becomes a dead letter, on a durable topic after other instances have had time to read it
+     * @throws Exception if the bytes are not of the given type, in which case the message becomes a dead letter. A
+     *     durable message first waits for other instances
      */
     Object read(byte[] bytes, Type type) throws Exception;
 
@@ -40,7 +41,8 @@ public interface PayloadCodec {
     }
 
     /**
-     * Distinguishes two payload types that are used in the same topic, if a message has no {@linkplain MessageType name} that does so.
+     * Distinguishes two payload types that are used in the same topic, if a message has no {@linkplain MessageType
+     * name} that does so.
      *
      * @return a fast predicate that matches payloads of the other type but not of the declared type, or null if there
      *     is no such predicate

@@ -52,8 +52,8 @@ public record PublishOptions(
     }
 
     /**
-     * {@return a copy with a header, which listeners find in {@link ReceivedMessage#headers}} Headers are sent and stored
-     * as plain text, so they must not contain credentials.
+     * {@return a copy with a header, which listeners find in {@link ReceivedMessage#headers}} Headers are sent and
+     * stored as plain text, so they must not contain credentials.
      *
      * @param name up to 128 printable ASCII characters. Names that begin with {@code coordination-} are reserved
      * @throws IllegalArgumentException if the name is invalid, or there would be more than 32 headers or 4,096 bytes

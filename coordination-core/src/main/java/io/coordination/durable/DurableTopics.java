@@ -38,7 +38,7 @@ public final class DurableTopics {
 
     /**
      * Adds a topic that has become durable since the start. Its messages are written to the log, but the subscribers
-     * that this instance already has stay on the broadcast. Idempotent, and does not block.
+     * that this instance already has stay on the broadcast. Idempotent. Blocks while it looks for the tables.
      */
     public void add(String topic) {
         topics.add(topic);

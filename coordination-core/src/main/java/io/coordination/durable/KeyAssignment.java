@@ -59,7 +59,8 @@ final class KeyAssignment {
     /**
      * Executes the poll within the given transaction.
      *
-     * @param keyExtractor returns the storage key of a message, {@link #UNKNOWN_KEY}, or null if the message is not for this listener
+     * @param keyExtractor returns the storage key of a message, {@link #UNKNOWN_KEY}, or null if the message is not for
+     *     this listener
      */
     static Poll.Result execute(
             Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {

@@ -125,8 +125,8 @@ final class ListenerInvoker<T> {
         long warningAt = nextWarningAt.get();
         if (now >= warningAt && nextWarningAt.compareAndSet(warningAt, now + WARNING_INTERVAL_NANOS)) {
             log.warn(
-                    "{} is stuck at {} of topic {}, which this version cannot read. {} The message waits for an instance"
-                            + " that can read it, and becomes a dead letter after {}.",
+                    "{} is stuck at {} of topic {}, which this version cannot read. {} The message waits for an"
+                            + " instance that can read it, and becomes a dead letter after {}.",
                     name.name(),
                     entry.id(),
                     name.topic(),

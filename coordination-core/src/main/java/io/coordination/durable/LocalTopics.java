@@ -70,7 +70,9 @@ final class LocalTopics {
     }
 
     void add(String topic) {
-        if (topicsByName.putIfAbsent(topic, new DurableTopic(topic, context, links, executor)) == null && isStarted) {
+        DurableTopic unused =
+                topicsByName.computeIfAbsent(topic, name -> new DurableTopic(name, context, links, executor));
+        if (mayHaveTables() && isStarted) {
             heartbeatTask.request();
         }
     }

@@ -229,7 +229,9 @@ final class SharedListener<T> implements LogListener {
         return now -> dispatcher.onCallEnded(call, outcome, now);
     }
 
-    /** Deletes a delivery that another version of the listener has created for a type that this one does not declare. */
+    /**
+     * Deletes a delivery that another version of the listener has created for a type that this one does not declare.
+     */
     private Outcome skip(LogEntry entry) throws Exception {
         return deliveries.handle(
                         invoker.name,

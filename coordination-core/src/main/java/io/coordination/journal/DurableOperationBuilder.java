@@ -82,7 +82,8 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
      * Registers the operation, so that this instance can run and recover it. Call this once, during application
      * startup.
      *
-     * @throws IllegalArgumentException if a name is already in use, or a type cannot be read from JSON or, with {@code coordination.strict-types}, loses a field
+     * @throws IllegalArgumentException if a name is already in use, or a type cannot be read from JSON or, with {@code
+     *     coordination.strict-types}, loses a field
      * @throws IllegalStateException if the application has no journal
      */
     public DurableOperation<A, R> register() {

@@ -19,8 +19,8 @@ public final class DurableOperationException extends CoordinationException {
         /** Arguments or a result are too large or cannot be read back, or an operation has too many steps. */
         NOT_STORABLE,
         /**
-         * The operation has already succeeded, but its result could not be stored or does not match the declared type. The body has not
-         * run.
+         * The operation has already succeeded, but its result could not be stored or does not match the declared type.
+         * The body has not run.
          */
         UNREADABLE_RESULT,
         /** An earlier operation with this id or lock could not be undone yet. The body has not run. */

@@ -56,7 +56,10 @@ record StoredValues(String json, Headers headers) {
         return with(FINGERPRINT, fingerprint.portable());
     }
 
-    /** Whether a step was called with the same arguments. They are erased at its end, so its result has the fingerprint too. */
+    /**
+     * Whether a step was called with the same arguments. They are erased at its end, so its result has the fingerprint
+     * too.
+     */
     static boolean hasSameArguments(StoredStep step, Fingerprint fingerprint) {
         if (step.intent().fingerprint().equals(fingerprint.exact())) {
             return true;

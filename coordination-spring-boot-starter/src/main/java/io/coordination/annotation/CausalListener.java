@@ -17,7 +17,8 @@ import org.springframework.core.annotation.AliasFor;
  * }</pre>
  *
  * <p>The method takes the payload, or a {@link io.coordination.causal.ReceivedMessage} of the payload, or both, and
- * returns void. The payload is read as the declared parameter type, including generics. The {@linkplain io.coordination.causal.MessageType name of that type} selects the messages that the method gets.
+ * returns void. The payload is read as the declared parameter type, including generics. The {@linkplain
+ * io.coordination.causal.MessageType name of that type} selects the messages that the method gets.
  *
  * <p>Returning acknowledges the message. If the method throws, the message is redelivered after a delay, and dependent
  * messages wait. Once the {@link #attempts()} are exhausted, the message becomes a dead letter. A handled message may

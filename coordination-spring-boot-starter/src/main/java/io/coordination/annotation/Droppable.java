@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a field of a payload, or of an argument or result of a durable operation, that listeners, rollbacks and repeated
- * calls can do without. The starter then does not report that its value is lost in JSON. The modifier
- * {@code transient} has the same effect.
+ * Marks a field of a payload, or of an argument or result of a durable operation, that listeners, rollbacks and
+ * repeated calls can do without. The starter then does not report that its value is lost in JSON. The modifier {@code
+ * transient} has the same effect.
  *
  * <pre>{@code
  * record Payment(int cents, @Droppable @JsonIgnore String securityCode) {}

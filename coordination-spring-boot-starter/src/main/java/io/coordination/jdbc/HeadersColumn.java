@@ -31,7 +31,9 @@ final class HeadersColumn {
         });
     }
 
-    /** Whether all the tables have the column. Only the first call blocks, so it must not hold a connection of theirs. */
+    /**
+     * Whether all the tables have the column. Only the first call blocks, so it must not hold a connection of theirs.
+     */
     boolean exists() {
         Boolean known = exists;
         return known == null ? reads.send(true) : known;

@@ -103,7 +103,10 @@ final class HighWaterMarks {
         }
     }
 
-    /** Like {@link #raise}, but ignores a tenant's schema. Only a tenant with a database of its own has a table of its own. */
+    /**
+     * Like {@link #raise}, but ignores a tenant's schema. Only a tenant with a database of its own has a table of its
+     * own.
+     */
     @Nullable
     HighWaterMarkUpdate raiseInSharedSchema(List<String> key, long number, String errorPrefix) {
         return raise(

@@ -56,7 +56,11 @@ public final class JdbcDurableStore implements AutoCloseable {
      * exception if the database does not respond.
      */
     public Optional<String> findProblem() {
-        return tables.findProblem();
+        Optional<String> problem = tables.findProblem();
+        if (problem.isEmpty()) {
+            outbox.prepare();
+        }
+        return problem;
     }
 
     /**
@@ -70,7 +74,10 @@ public final class JdbcDurableStore implements AutoCloseable {
                 .findFirst();
     }
 
-    /** {@return the topics that have a registered listener} Empty if the tables are missing. Blocks for a connection of the pool. */
+    /**
+     * {@return the topics that have a registered listener} Empty if the tables are missing. Blocks for a connection of
+     * the pool.
+     */
     public static Set<String> findTopicsWithListeners(DataSource dataSource, OutboxTable table, String cluster) {
         String cursors = table.name() + "_cursor";
         return new AutoCommitRunner(dataSource, NetworkTimeout.DEFAULT_TIMEOUT)

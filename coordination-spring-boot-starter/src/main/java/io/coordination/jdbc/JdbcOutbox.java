@@ -229,13 +229,18 @@ public final class JdbcOutbox implements Outbox {
                 sql.text(),
                 (row, number) -> new Owner(ProcessId.parse(row.getString(1)), row.getLong(2), row.getLong(3)),
                 sql.values())));
+        prepare();
+        size = owners.stream().mapToLong(Owner::messages).sum();
+        return owners.stream().collect(Collectors.toMap(Owner::process, Owner::oldest));
+    }
+
+    /** Inspects the table ahead of the first publisher, who may hold the last connection of the pool. */
+    void prepare() {
         boolean unused = translateErrors(() -> {
             location.prepare();
             headers.refresh();
             return true;
         });
-        size = owners.stream().mapToLong(Owner::messages).sum();
-        return owners.stream().collect(Collectors.toMap(Owner::process, Owner::oldest));
     }
 
     private record Owner(ProcessId process, long oldest, long messages) {}

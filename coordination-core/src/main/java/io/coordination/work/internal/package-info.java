@@ -1,4 +1,6 @@
-/** What messages and durable operations share: headers, context, and the checks of their values. Not for applications. */
+/**
+ * What messages and durable operations share: headers, context, and the checks of their values. Not for applications.
+ */
 @NullMarked
 package io.coordination.work.internal;
 

@@ -126,19 +126,17 @@ public final class CoordinationMessagesAutoConfiguration {
      */
     private static BiPredicate<String, PublishOptions> followOrWarn(
             StoredTopics stored, DurableTopicNames ownTopics, @Nullable DurableTopics follower) {
+        if (follower != null) {
+            stored.follow(follower::add);
+            return (topic, options) ->
+                    ownTopics.names().contains(topic) || stored.isFollowed(topic, options.waitAtMost());
+        }
         return (topic, options) -> {
-            if (ownTopics.names().contains(topic)) {
-                return true;
-            }
-            if (follower == null) {
+            boolean isOwn = ownTopics.names().contains(topic);
+            if (!isOwn) {
                 stored.warnIfContained(topic);
-                return false;
             }
-            boolean isDurable = stored.contains(topic, options.waitAtMost());
-            if (isDurable) {
-                follower.add(topic);
-            }
-            return isDurable;
+            return isOwn;
         };
     }
 

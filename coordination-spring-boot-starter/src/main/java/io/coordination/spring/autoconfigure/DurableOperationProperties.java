@@ -11,7 +11,8 @@ import org.springframework.util.unit.DataSize;
  *
  * @param lease Time after which the durable operations of an unresponsive instance are rolled back by another instance.
  * @param retention How long the result of a durable operation with an id is retained for later calls with that id.
- * @param maximumSize Maximum size in UTF-8 of the JSON of a durable operation's arguments, and of its result. At most 1MB.
+ * @param maximumSize Maximum size in UTF-8 of the JSON of a durable operation's arguments, and of its result. At most
+ *     1MB.
  * @param recoveryConcurrency Number of operations from the journal that an instance rolls back concurrently.
  * @param retryBackoff Delay before a failed rollback of a durable operation is retried, doubled for each further retry.
  * @param maximumRetryBackoff Maximum delay between two retries of a failed rollback.

@@ -44,7 +44,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Auto-configuration for durable operations. It creates no table and keeps no connection unless the application has such operations.
+ * Auto-configuration for durable operations. It creates no table and keeps no connection unless the application has
+ * such operations.
  */
 @AutoConfiguration(
         afterName = {

@@ -12,7 +12,10 @@ import java.util.Set;
  */
 record DurableTopicNames(Set<String> names) {
 
-    /** @param listenerTopics the topics of such listeners. They count unless their properties select another way to publish */
+    /**
+     * @param listenerTopics the topics of such listeners. They count unless their properties select another way to
+     *     publish
+     */
     static DurableTopicNames of(MessageProperties properties, Set<String> listenerTopics) {
         Set<String> names = new HashSet<>(listenerTopics);
         names.removeAll(properties.publishing().keySet());

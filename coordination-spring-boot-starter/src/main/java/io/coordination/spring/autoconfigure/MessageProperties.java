@@ -48,7 +48,7 @@ public record MessageProperties(
         topics = Map.copyOf(topics);
     }
 
-    /** Creates properties that only warn about the transactions of listeners, and about topics that are durable elsewhere. */
+    /** Creates properties with the default values of the settings that were added after {@code retention}. */
     public MessageProperties(
             int window,
             DataSize unhandledBytes,

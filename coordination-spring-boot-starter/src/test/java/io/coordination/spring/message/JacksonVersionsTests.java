@@ -10,9 +10,12 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import io.coordination.causal.PayloadCodec;
+import io.coordination.channel.Body;
 import io.coordination.journal.ValueCodec;
+import io.coordination.journal.internal.Parameter;
 import io.coordination.spring.internal.json.Jackson3Mapper;
 import io.coordination.spring.internal.json.Mapper;
+import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -125,6 +128,31 @@ class JacksonVersionsTests {
             byte[] json = writer.write(sample.value());
             for (PayloadCodec reader : PAYLOAD_CODECS) {
                 assertMatches(reader.read(json, sample.type()), sample, new String(json, UTF_8));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("samplesAndZones")
+    void unchangedValueIsNotReportedAsLostOrChanged(Sample sample) throws Exception {
+        List<Object> values = List.of(sample.value());
+        for (ValueCodec codec : VALUE_CODECS) {
+            assertThat(codec.verify(
+                                    values,
+                                    List.of(Parameter.unnamed(sample.type())),
+                                    codec.write(values, List.of(sample.type())))
+                            .loss())
+                    .isNull();
+        }
+        for (PayloadCodec writer : PAYLOAD_CODECS) {
+            byte[] json = writer.write(sample.value());
+            Verification verification = writer.checks().verify(sample.value(), json);
+            assertThat(verification.loss()).isNull();
+            for (PayloadCodec reader : PAYLOAD_CODECS) {
+                assertThat(reader.checks()
+                                .read(Body.of(json), sample.type(), verification.notes())
+                                .change())
+                        .isNull();
             }
         }
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
@@ -18,6 +19,7 @@ import io.coordination.spring.work.Deployments.Calls;
 import io.coordination.spring.work.Deployments.Instance;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +37,12 @@ class MessageTypesTests {
 
     @RegisterExtension
     final Deployments deployments = new Deployments();
+
+    @AutoClose
+    private final HikariDataSource pool = new HikariDataSource();
+
+    @RegisterExtension
+    final Deployments followers = new Deployments(pool);
 
     record Placed(String order, int cents) {}
 
@@ -202,11 +210,18 @@ class MessageTypesTests {
         eventually(() -> assertThat(output).contains("The topic \"orders\" is durable on other instances"));
         released.stop();
 
-        Instance follower = deployments.start(List.of(), V2);
-        publishCommittedAndRolledBack(follower);
+        publishCommittedAndRolledBack(startFollower());
 
         awaitIdle(deployments.start(List.of(Shipping.class)), "shipping");
         assertThat(deployments.calls).containsExactly(new Placed("committed", 700));
+    }
+
+    /** Its transactions occupy its whole pool, so a publisher must not need a second connection. */
+    private Instance startFollower() {
+        pool.setDataSource(deployments.jdbc.getDataSource());
+        pool.setMaximumPoolSize(1);
+        pool.setConnectionTimeout(5_000);
+        return followers.start(List.of(), V2, "coordination.node-id=web");
     }
 
     private static void publishCommittedAndRolledBack(Instance instance) {
@@ -221,10 +236,11 @@ class MessageTypesTests {
     @Test
     @Tag("system")
     void runningPublisherFollowsATopicThatBecomesDurable() {
-        Instance follower = deployments.start(List.of(), V2, "coordination.node-id=web");
+        Instance follower = startFollower();
         deployments.start(List.of(Shipping.class)).stop();
         eventually(() -> {
-            follower.publish("orders", new Cancelled("probe", ""));
+            follower.transaction()
+                    .executeWithoutResult(status -> follower.publish("orders", new Cancelled("probe", "")));
             assertThat(deployments.jdbc.queryForList("select id from coordination_outbox_log"))
                     .isNotEmpty();
         });

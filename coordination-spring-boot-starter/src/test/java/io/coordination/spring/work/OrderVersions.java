@@ -16,7 +16,11 @@ final class OrderVersions {
     private OrderVersions() {}
 
     /** The outcome that the work is stuck, for a reason that contains these words. */
-    record Stuck(String... words) {}
+    record Stuck(List<String> words) {
+        Stuck(String... words) {
+            this(List.of(words));
+        }
+    }
 
     /**
      * A value that one version stores.

@@ -23,7 +23,9 @@ public enum Catalog {
         };
     }
 
-    /** Returns whether a supported database has a table with the column {@code id}. Causes no SQL error if it has not. */
+    /**
+     * Returns whether a supported database has a table with the column {@code id}. Causes no SQL error if it has not.
+     */
     public static boolean hasTable(JdbcOperations jdbc, String table) {
         return of(String.valueOf(jdbc.execute(
                         (Connection connection) -> connection.getMetaData().getDatabaseProductName())))

@@ -160,7 +160,7 @@ final class JsonComparison {
 
     private static String describeChangedValue(String path) {
         return (path.isEmpty() ? "The stored value" : "The stored field " + path.substring(0, path.length() - 1))
-                + " would get another value in this version, whose type cannot hold it. Widen the type, or start a version"
-                + " that has the former one.";
+                + " would get another value in this version, whose type cannot hold it. Widen the type, or start"
+                + " a version that has the former one.";
     }
 }

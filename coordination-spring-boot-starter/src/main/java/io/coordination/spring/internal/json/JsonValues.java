@@ -62,10 +62,10 @@ public final class JsonValues {
         return model.classesIn(type).stream()
                 .flatMap(found -> finder.apply(found).stream())
                 .distinct()
-                .map(
-                        field -> "The field " + field.getName() + " of "
-                                + field.getDeclaringClass().getName() + " is not " + direction
-                                + " JSON, so its value is lost. Let Jackson write and read it, or annotate it with @Droppable.");
+                .map(field -> "The field " + field.getName() + " of "
+                        + field.getDeclaringClass().getName() + " is not " + direction
+                        + " JSON, so its value is lost. Let Jackson write and read it,"
+                        + " or annotate it with @Droppable.");
     }
 
     // ---- writing
@@ -106,7 +106,8 @@ public final class JsonValues {
         String loss = roundTrip.difference == null
                 ? null
                 : "The value of " + name + roundTrip.difference + " does not come back unchanged from JSON. Give it a"
-                        + " declared type that Jackson writes and reads completely, or annotate its field with @Droppable.";
+                        + " declared type that Jackson writes and reads completely,"
+                        + " or annotate its field with @Droppable.";
         return new Verification(notes.length() > maxNotesLength ? "" : notes, loss);
     }
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Jackson features that the codecs need, independent of the Jackson version. A mapper reads only declared types,
- * never class names. It ignores unknown properties and treats missing numbers as zero, and keeps the zones of times. Implementations are thread-safe
- * and throw unchecked exceptions.
+ * never class names. It ignores unknown properties and treats missing numbers as zero, and keeps the zones of times.
+ * Implementations are thread-safe and throw unchecked exceptions.
  */
 public interface Mapper {
 
@@ -73,7 +73,10 @@ public interface Mapper {
     /** Returns a mapper that writes compact ASCII, and times as ISO text. */
     Mapper forJournal();
 
-    /** Returns a mapper that writes property names in lower case, and times in the application's time zone if it has one. */
+    /**
+     * Returns a mapper that writes property names in lower case, and times in the application's time zone if it has
+     * one.
+     */
     Mapper forFingerprints();
 
     /** Returns a mapper that converts values of the given classes to strings with the given functions. */

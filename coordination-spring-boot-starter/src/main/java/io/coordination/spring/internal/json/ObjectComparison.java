@@ -38,7 +38,7 @@ final class ObjectComparison {
 
     private final ClassModel model;
     private final Function<Object, @Nullable String> compareAlone;
-    private final Map<Object, Object> copies = new IdentityHashMap<>(4);
+    private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(4);
 
     /** @param compareAlone checks a value that came back as plain JSON only because its type argument is erased */
     ObjectComparison(ClassModel model, Function<Object, @Nullable String> compareAlone) {

@@ -78,9 +78,9 @@ public final class AbandonedOperations {
         unconfirmedNames = Set.of();
         if (!counts.isEmpty()) {
             log.warn(
-                    "Instances that have ended have left durable operations open, and this version of the application has"
-                            + " no rollback for them. They stay in the journal until a version that has these operations starts."
-                            + " Their names and numbers are {}.",
+                    "Instances that have ended have left durable operations open, and this version of the application"
+                            + " has no rollback for them. They stay in the journal until a version that has these"
+                            + " operations starts. Their names and numbers are {}.",
                     counts);
         }
         task.requestAfter(counts.isEmpty() ? delay : MAX_DELAY);

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +44,9 @@ public final class StoredTopics {
     private final Executor workers = Workers.onDemand("coordination-topics");
     private final Set<String> reportedTopics = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable Read> lastRead = new AtomicReference<>();
+    private final Set<String> followedTopics = ConcurrentHashMap.newKeySet();
     private volatile Set<String> topics = Set.of();
+    private volatile @Nullable Consumer<String> follower;
 
     /** @param isAwaited whether publishers wait for it, because the list before it was missing or too old */
     private record Read(
@@ -61,9 +64,25 @@ public final class StoredTopics {
         return topics;
     }
 
-    /** Whether the topic is durable elsewhere. After a long time without messages, this waits briefly for a new list. */
-    public boolean contains(String topic, Duration waitAtMost) {
-        if (topics.contains(topic)) {
+    /** Passes each topic to an action, which may block, before that topic counts as followed. */
+    public void follow(Consumer<String> action) {
+        follower = action;
+        followNewTopics();
+    }
+
+    private void followNewTopics() {
+        Consumer<String> action = follower;
+        for (String topic : topics) {
+            if (action != null && !followedTopics.contains(topic)) {
+                action.accept(topic);
+                followedTopics.add(topic);
+            }
+        }
+    }
+
+    /** Whether the topic is followed. After a long time without messages, this waits briefly for a new list. */
+    public boolean isFollowed(String topic, Duration waitAtMost) {
+        if (followedTopics.contains(topic)) {
             return true;
         }
         Read read = refresh();
@@ -73,7 +92,7 @@ public final class StoredTopics {
                     Collections.min(
                             List.of(waitAtMost, MAX_WAIT_OF_PUBLISHER.minusNanos(time.nanos() - read.startedAt()))));
         }
-        return topics.contains(topic);
+        return followedTopics.contains(topic);
     }
 
     /** Warns once if the topic is durable elsewhere. Never waits. */
@@ -90,9 +109,9 @@ public final class StoredTopics {
     private void warnOnce(String topic) {
         if (topics.contains(topic) && reportedTopics.add(topic)) {
             log.warn(
-                    "The topic \"{}\" is durable on other instances, but not on this one. Its messages from this instance"
-                            + " are lost while no listener runs, and may be handled although their transaction is rolled back."
-                            + " Set coordination.messages.topics[{}].publish=durable, or"
+                    "The topic \"{}\" is durable on other instances, but not on this one. Its messages from this"
+                            + " instance are lost while no listener runs, and may be handled although their transaction"
+                            + " is rolled back. Set coordination.messages.topics[{}].publish=durable, or"
                             + " coordination.messages.follow-durable-topics=true.",
                     topic,
                     topic);
@@ -117,6 +136,7 @@ public final class StoredTopics {
         workers.execute(() -> {
             try {
                 topics = query.get();
+                followNewTopics();
             } catch (RuntimeException failure) {
                 log.debug("Could not read which topics are durable on other instances", failure);
             } finally {

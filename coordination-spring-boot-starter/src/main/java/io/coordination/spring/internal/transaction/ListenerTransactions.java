@@ -98,7 +98,8 @@ public final class ListenerTransactions {
                 && Tenants.areResolvedIn(beans)) {
             onMismatch.accept(
                     "Hibernate selects its tenant when the transaction begins, which is before the listener runs, so"
-                            + " its writes would go to the default tenant. Define a ContextPropagator bean that saves and restores the tenant.");
+                            + " its writes would go to the default tenant. Define a ContextPropagator bean that"
+                            + " saves and restores the tenant.");
         }
         if (handler instanceof OncePerApplication<Object> once) {
             JdbcOutbox outbox = beans.getBeanProvider(JdbcOutbox.class).getIfUnique();
