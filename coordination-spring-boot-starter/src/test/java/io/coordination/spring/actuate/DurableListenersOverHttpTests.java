@@ -87,7 +87,7 @@ class DurableListenersOverHttpTests {
             assertThat(gauge("dead.letters.stored")).isEqualTo(3);
             assertThat(gauge("dead.letters.kept")).isEqualTo(3);
             assertThat(page().path("storedDeadLetters")).hasSize(3);
-            assertThat(page().path("storedDeadLetters").toString()).contains("tenant=secret");
+            assertThat(page().path("problems").toString()).contains("tenant=secret");
             assertThat(page().path("deadLetters")).isEmpty();
             assertThat(problemMessages())
                     .singleElement()
