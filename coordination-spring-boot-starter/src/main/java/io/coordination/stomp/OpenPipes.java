@@ -17,6 +17,9 @@ import java.util.concurrent.TimeoutException;
  */
 final class OpenPipes {
 
+    private static final long FAREWELL_MILLIS = 250;
+    private static final long CONFIRMATION_MILLIS = 750;
+
     private final Set<StompPipe> pipes = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
@@ -43,15 +46,25 @@ final class OpenPipes {
     void close() {
         closed = true;
         List<StompPipe> open = List.copyOf(pipes);
-        open.forEach(StompPipe::closeAsync);
+        // A link closes its own pipe after its farewell, which may still be queued behind a write in progress
+        if (!awaitClosed(open, FAREWELL_MILLIS)) {
+            open.forEach(StompPipe::closeAsync);
+            if (!awaitClosed(open, CONFIRMATION_MILLIS)) {
+                open.forEach(pipe -> pipe.abort("closed locally"));
+            }
+        }
+    }
+
+    private static boolean awaitClosed(List<StompPipe> open, long millis) {
         try {
             CompletableFuture.allOf(open.stream().map(pipe -> pipe.closeFuture).toArray(CompletableFuture<?>[]::new))
-                    .get(1, TimeUnit.SECONDS);
-        } catch (TimeoutException | ExecutionException | InterruptedException e) {
-            open.forEach(pipe -> pipe.abort("closed locally"));
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt();
-            }
+                    .get(millis, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException | ExecutionException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 }
