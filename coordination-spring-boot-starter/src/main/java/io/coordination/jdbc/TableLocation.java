@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -21,13 +22,18 @@ final class TableLocation {
     private record Place(
             Dialect dialect, String url, @Nullable String server, String catalog, String schemaPrefix) {}
 
+    private record Check(boolean isReached, long at) {}
+
+    /** A connection that was rejected may have got its privileges since. */
+    private static final long RECHECK_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final String table;
 
     /** Reads on a worker, because the calling thread may have chosen a tenant. */
     private final RequestBatcher<Boolean, Place> reads;
 
     /** By physical connection, which never changes its server, but may share its URL with other tenants. */
-    private final Map<Connection, Boolean> isReached = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<Connection, Check> checks = Collections.synchronizedMap(new WeakHashMap<>());
 
     private volatile @Nullable Place place;
 
@@ -43,6 +49,7 @@ final class TableLocation {
 
     private Place readPlace(JdbcTemplate jdbc) {
         Dialect dialect = Dialect.of(jdbc);
+        jdbc.execute("select 1 from " + table + " where 1 = 0");
         String qualified = table.contains(".") ? table : dialect.qualify(jdbc, table);
         return new Place(
                 dialect,
@@ -70,24 +77,20 @@ final class TableLocation {
     /** Whether a caller's connection reaches the tables. Leaves its transaction intact, and usually sends nothing. */
     boolean isReachedBy(JdbcTemplate caller) {
         Connection physical = Objects.requireNonNull(caller.execute(DriverTransactionStatus::unwrap));
-        Boolean known = isReached.get(physical);
-        if (known == null) {
-            known = verify(caller);
-            isReached.put(physical, known);
+        Check check = checks.get(physical);
+        if (check == null || (!check.isReached() && System.nanoTime() - check.at() > RECHECK_AFTER_NANOS)) {
+            // The second look reports a missing table, and notices a restarted server or a replaced pool
+            check = new Check(reaches(caller, place()) || reaches(caller, reads.send(true)), System.nanoTime());
+            checks.put(physical, check);
         }
-        return known;
+        return check.isReached();
     }
 
-    private boolean verify(JdbcTemplate caller) {
-        Place own = place();
-        if (!Dialect.of(caller).equals(own.dialect())) {
-            return false;
-        }
-        // The server may have restarted, or the application may have replaced its pool, since the last read
-        boolean isSameServer = isSameServer(caller, own) || isSameServer(caller, reads.send(true));
-        return isSameServer
+    private boolean reaches(JdbcTemplate caller, Place own) {
+        return Dialect.of(caller).equals(own.dialect())
+                && isSameServer(caller, own)
                 && (own.dialect() instanceof GenericDialect
-                        || own.dialect().reachesTable(caller, qualify(table), place().catalog()));
+                        || own.dialect().reachesTable(caller, own.schemaPrefix() + table, own.catalog()));
     }
 
     /** One URL may lead to several servers of a cluster, and one server may have several URLs. */
