@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockOptions;
@@ -13,10 +14,13 @@ import io.coordination.test.FaultyStore;
 import io.coordination.test.FaultyStore.Fault;
 import io.coordination.test.StoreUnderTest;
 import io.coordination.time.Moment;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +48,8 @@ public abstract class MinimumHoldCases {
     private static final Resource STILL_HELD_LOCK = Resource.named("in-progress");
     private static final Resource SHEDLOCK = Resource.named("shedlock");
 
+    private final CountDownLatch holdOfHeldLockStored = new CountDownLatch(1);
+
     private StoreUnderTest fixture;
     private FaultyStore holderStore;
     private DistributedLockManager holderManager;
@@ -62,7 +68,7 @@ public abstract class MinimumHoldCases {
     @BeforeEach
     final void createManagers() {
         fixture = newStore();
-        holderStore = new FaultyStore(fixture.store());
+        holderStore = new FaultyStore(reportingStoredHold(fixture.store()));
         holderManager = createManager("box-a", holderStore);
         otherManager = createManager("box-b", fixture.store());
     }
@@ -81,6 +87,8 @@ public abstract class MinimumHoldCases {
         holderManager.run(EXPORTS, WITH_MINIMUM_HOLD.withPermits(2), lease -> {});
         holderManager.run(HOLD_CHANGED_LOCK, NO_WAIT, lease -> lease.holdFor(MINIMUM_HOLD, MINIMUM_HOLD));
         holderManager.acquire(STILL_HELD_LOCK, WITH_MINIMUM_HOLD);
+        // Only a release waits for the store to confirm the hold
+        holdOfHeldLockStored.await();
         new CoordinationLockProvider(holderManager)
                 .lock(new LockConfiguration(Instant.now(), SHEDLOCK.name(), Duration.ofMinutes(10), MINIMUM_HOLD))
                 .orElseThrow()
@@ -124,6 +132,17 @@ public abstract class MinimumHoldCases {
 
         Optional<Lease> next = otherManager.tryAcquire(NEWSLETTER, NO_WAIT);
         assertThat(next.orElseThrow().token()).isGreaterThan(deadInstanceLease.token());
+    }
+
+    private LeaseStore reportingStoredHold(LeaseStore store) {
+        return (LeaseStore) Proxy.newProxyInstance(
+                LeaseStore.class.getClassLoader(), new Class<?>[] {LeaseStore.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("renew")
+                            && ((LeaseRequest) arguments[0]).resource().equals(STILL_HELD_LOCK)) {
+                        arguments[1] = ((Consumer<?>) arguments[1]).andThen(answer -> holdOfHeldLockStored.countDown());
+                    }
+                    return method.invoke(store, arguments);
+                });
     }
 
     private void disconnectHolder() {
