@@ -1,8 +1,13 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
-import io.coordination.jdbc.ConnectionPool.Purpose;
-import io.coordination.jdbc.ConnectionPool.Work;
+import io.coordination.jdbc.internal.connection.ConnectionPool;
+import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.ConnectionPool.Work;
+import io.coordination.jdbc.internal.connection.ConnectionSettings;
+import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -111,7 +116,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     }
 
     /** Creates connections for fenced locks, which work without them at the cost of a round trip. */
-    static DedicatedConnections forFences(DataSource applicationDataSource, FenceTable table) {
+    public static DedicatedConnections forFences(DataSource applicationDataSource, FenceTable table) {
         return new DedicatedConnections(
                 applicationDataSource,
                 table.name(),
@@ -139,7 +144,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         pool.close();
     }
 
-    DataSource applicationDataSource() {
+    public DataSource applicationDataSource() {
         return applicationDataSource;
     }
 
@@ -147,7 +152,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
      * Runs work on one of the shared connections. Returns empty if the database refuses the connection, in which case
      * the application's pool must be used.
      */
-    <T> Optional<T> execute(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
+    public <T> Optional<T> execute(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
         try {
             return Optional.of(pool.execute(purpose, timeout, work));
         } catch (SQLException failure) {
@@ -175,7 +180,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     }
 
     /** Whether {@link #execute} may be called. Blocks on the application's pool when a check is due. */
-    boolean isUsable() throws SQLException {
+    public boolean isUsable() throws SQLException {
         if (!isUsable && System.nanoTime() - nextCheckAt >= 0) {
             checkLock.lock();
             try {
@@ -214,7 +219,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
      * Like the check in {@link #isUsable}, with a connection that the caller has borrowed already, so it works while
      * the pool is exhausted. A difference proves nothing, because the caller may have chosen a tenant.
      */
-    void verifyAgainst(Connection borrowed) {
+    public void verifyAgainst(Connection borrowed) {
         try (Connection dedicated = open()) {
             Destination expected = new Destination(urlOf(borrowed), borrowed.getCatalog(), borrowed.getSchema(), true);
             if (readDestination(dedicated).equals(expected)) {
@@ -226,7 +231,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     }
 
     /** Strips the parameters, which may include the starter's timeouts. */
-    static String urlOf(Connection connection) throws SQLException {
+    public static String urlOf(Connection connection) throws SQLException {
         String url = String.valueOf(connection.getMetaData().getURL());
         return url.contains("?") ? url.substring(0, url.indexOf('?')) : url;
     }

@@ -2,6 +2,10 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.discovery.Mailbox;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.notification.NotificationStatus;
+import io.coordination.jdbc.internal.notification.PostgresMailbox;
 import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.lock.Resource;
 import java.util.List;
 
@@ -17,7 +18,7 @@ public record FenceTable(String name, String application) {
     /** The path of the script in the jar. */
     public static final String SCRIPT = "io/coordination/jdbc/schema.sql";
 
-    static final List<String> KEY_COLUMNS = List.of("lock_name", "lock_key");
+    public static final List<String> KEY_COLUMNS = List.of("lock_name", "lock_key");
 
     public FenceTable {
         TableFormat.requireValidName(name, "a fence");
@@ -28,7 +29,7 @@ public record FenceTable(String name, String application) {
         this(name, "");
     }
 
-    static List<String> key(Resource resource) {
+    public static List<String> key(Resource resource) {
         return List.of(resource.name(), resource.key());
     }
 }

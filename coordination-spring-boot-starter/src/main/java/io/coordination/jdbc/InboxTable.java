@@ -1,5 +1,7 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.internal.schema.TableFormat;
+
 /**
  * The inbox table, which stores the last message that each subscriber has handled.
  *

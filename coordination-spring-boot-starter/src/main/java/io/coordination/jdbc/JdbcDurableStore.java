@@ -2,7 +2,15 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.durable.DurableStore;
-import io.coordination.jdbc.internal.schema.Catalog;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.dialect.Catalog;
+import io.coordination.jdbc.internal.topic.DurableTables;
+import io.coordination.jdbc.internal.topic.HeadersColumn;
+import io.coordination.jdbc.internal.topic.JdbcCursors;
+import io.coordination.jdbc.internal.topic.JdbcDeadLetters;
+import io.coordination.jdbc.internal.topic.JdbcDeliveries;
+import io.coordination.jdbc.internal.topic.JdbcListenerTypes;
+import io.coordination.jdbc.internal.topic.JdbcTopicLog;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;

@@ -1,6 +1,10 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.fence.HighWaterMarks;
+import io.coordination.jdbc.internal.fence.JdbcFenceStore;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.transaction.FenceStore;
 import io.coordination.lock.Fence;
 import io.coordination.lock.FencingToken;

@@ -1,6 +1,14 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.connection.Statements;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.job.JobStore;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Rows;

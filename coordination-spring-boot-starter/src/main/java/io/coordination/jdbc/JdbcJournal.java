@@ -1,8 +1,17 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
-import io.coordination.jdbc.ConnectionPool.Purpose;
-import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.journal.JournalChanges;
+import io.coordination.jdbc.internal.journal.JournalInserts;
+import io.coordination.jdbc.internal.journal.JournalQueries;
+import io.coordination.jdbc.internal.journal.JournalTables;
+import io.coordination.jdbc.internal.journal.JournalTransaction;
+import io.coordination.jdbc.internal.schema.FeatureTables;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.journal.Change;

@@ -1,6 +1,16 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.lock.FailureIsolation;
+import io.coordination.jdbc.internal.lock.LeaseProtocol;
+import io.coordination.jdbc.internal.lock.LockRows;
+import io.coordination.jdbc.internal.lock.PermitSearch;
+import io.coordination.jdbc.internal.lock.WakeUp;
+import io.coordination.jdbc.internal.lock.WakeUpEncryption;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.BlockingLeaseStore;
 import io.coordination.lock.LeaseBatches;

@@ -5,6 +5,14 @@ import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.TableLocation;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.topic.HeadersColumn;
+import io.coordination.jdbc.internal.topic.OutboxKeys;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.HybridClock;
@@ -41,10 +49,10 @@ public final class JdbcOutbox implements Outbox {
     /** The network timeout for statements outside the caller's transaction. */
     private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(15);
 
-    final CallersTransaction transaction;
-    final OutboxTable table;
-    final OutboxKeys keys;
-    final HeadersColumn headers;
+    public final CallersTransaction transaction;
+    public final OutboxTable table;
+    public final OutboxKeys keys;
+    public final HeadersColumn headers;
 
     private final TableLocation location;
     private final AutoCommitRunner runner;
@@ -92,7 +100,7 @@ public final class JdbcOutbox implements Outbox {
     }
 
     /** Throws an exception unless the caller's connection reaches the table that the instances read. */
-    void requireReached(JdbcTemplate caller, String topic) {
+    public void requireReached(JdbcTemplate caller, String topic) {
         if (!location.isReachedBy(caller)) {
             throw new IllegalStateException("A message to the topic \"" + topic
                     + "\" cannot be written into the outbox: " + location.describeUnreached());
@@ -103,7 +111,7 @@ public final class JdbcOutbox implements Outbox {
      * Returns whether the calling thread has a transaction, and throws an exception if that transaction cannot write to
      * the outbox.
      */
-    boolean requireWritable(String topic) {
+    public boolean requireWritable(String topic) {
         ThreadTransaction open = transaction.find();
         if (open == null && ThreadTransaction.open() != null) {
             throw notWritableError(topic, "the active transaction does not use the outbox's data source");
@@ -125,12 +133,12 @@ public final class JdbcOutbox implements Outbox {
     }
 
     /** Returns a timestamp that increases with each call. */
-    long nextTimestamp() {
+    public long nextTimestamp() {
         return hybridClock.next(clock.now().micros());
     }
 
     /** Returns the insert for a caller's connection. */
-    Sql insertStatement(Row row, long writtenAt) {
+    public Sql insertStatement(Row row, long writtenAt) {
         return headers.insert(
                 location.qualify(table.name()),
                 "id, application, owner, written_at, topic, payload",
@@ -145,11 +153,11 @@ public final class JdbcOutbox implements Outbox {
                 row.headers());
     }
 
-    static String encode(Body payload) {
+    public static String encode(Body payload) {
         return Base64.getEncoder().encodeToString(payload.bytes());
     }
 
-    static Body decode(String payload) {
+    public static Body decode(String payload) {
         return Body.of(Base64.getDecoder().decode(payload));
     }
 
@@ -287,7 +295,7 @@ public final class JdbcOutbox implements Outbox {
                 + " transaction.");
     }
 
-    <T> T translateErrors(Supplier<@Nullable T> statements) {
+    public <T> T translateErrors(Supplier<@Nullable T> statements) {
         try {
             return Objects.requireNonNull(statements.get());
         } catch (DataAccessException e) {

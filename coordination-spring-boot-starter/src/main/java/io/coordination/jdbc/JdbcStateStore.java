@@ -1,5 +1,10 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import io.coordination.state.StoredState.Pending;

@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.schema.TableFormat;
 
 /**
  * The table of scheduled jobs.

@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.schema.TableFormat;
 
 /**
  * The tables of durable operations. The name is that of the step table; the end, lock and owner tables use it as a

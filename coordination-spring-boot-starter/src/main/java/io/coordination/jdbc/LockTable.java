@@ -1,5 +1,7 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.internal.schema.TableFormat;
+
 /**
  * The lock table. It has one row, with the holder and the next waiter, for each lock acquired within the last day.
  *

@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.dialect.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -22,7 +23,7 @@ public final class NetworkTimeout {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /** Longer than MariaDB's row lock wait timeout, so that it mainly affects silently dropped connections. */
-    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
     private NetworkTimeout() {}
 
@@ -48,7 +49,7 @@ public final class NetworkTimeout {
     }
 
     /** Sets the timeout and returns the previous value. */
-    static int setTimeout(Connection connection, int millis) throws SQLException {
+    public static int setTimeout(Connection connection, int millis) throws SQLException {
         if (!Dialect.of(connection).hasNetworkTimeout()) {
             return millis;
         }
@@ -64,7 +65,7 @@ public final class NetworkTimeout {
     }
 
     /** Restores the timeout, because not all pools reset it. */
-    static void restore(Connection connection, int millis) {
+    public static void restore(Connection connection, int millis) {
         try {
             setTimeout(connection, millis);
         } catch (SQLException ex) {

@@ -1,5 +1,7 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.internal.schema.TableFormat;
+
 /**
  * The table that stores durable messages until they are handled.
  *

@@ -2,6 +2,10 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.discovery.Mailbox;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
 import java.sql.Connection;

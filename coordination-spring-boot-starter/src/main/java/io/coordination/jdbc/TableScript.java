@@ -54,12 +54,12 @@ public final class TableScript {
      * Returns instructions for altering the table. Running the script would not help, because it leaves existing tables
      * unchanged.
      */
-    String repairInstructions() {
+    public String repairInstructions() {
         return "Alter the table to match its definition in " + location() + "."
                 + renameHint(" That script has %s in place of %s.");
     }
 
-    boolean isDatabaseSupported() {
+    public boolean isDatabaseSupported() {
         return database != null;
     }
 

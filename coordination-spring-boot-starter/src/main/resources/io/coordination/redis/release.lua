@@ -1,4 +1,4 @@
--- Implements the rules of io.coordination.jdbc.HandOver. Argument for each lock: ticket. Returns 1.
+-- Implements the rules of io.coordination.jdbc.internal.lock.HandOver. Argument for each lock: ticket. Returns 1.
 local nowText = text(now)
 
 local function handOver(lock, ticket)

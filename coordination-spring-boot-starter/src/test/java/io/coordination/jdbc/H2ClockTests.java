@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.jdbc.internal.dialect.Dialect;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.JdbcTemplate;

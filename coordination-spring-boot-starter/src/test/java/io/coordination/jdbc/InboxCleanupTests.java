@@ -8,6 +8,8 @@ import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
 import io.coordination.channel.Member;
 import io.coordination.channel.MemberState;
+import io.coordination.jdbc.internal.inbox.LastUseRows;
+import io.coordination.jdbc.internal.sql.Sql;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

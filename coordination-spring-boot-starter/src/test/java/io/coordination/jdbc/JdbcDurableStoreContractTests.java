@@ -12,6 +12,8 @@ import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.DurableStore;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.StoredDeadLetter;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.PostgresDialect;
 import io.coordination.test.internal.contract.CursorsContract;
 import io.coordination.test.internal.contract.DeadLetterStoreContract;
 import io.coordination.test.internal.contract.DeliveriesContract;

@@ -3,6 +3,7 @@ package io.coordination.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
+import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.Holder;
 import io.coordination.lock.LeaseRequest;

@@ -34,9 +34,9 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A lease store on a real server with its own table or prefix. It also records the wake-ups that the store sends. */
-final class LeaseStoreFixture {
+public final class LeaseStoreFixture {
 
-    enum Kind {
+    public enum Kind {
         H2,
         POSTGRESQL,
         MARIADB,
@@ -51,7 +51,7 @@ final class LeaseStoreFixture {
     private static final Map<Kind, RedisConnectionFactory> CLIENTS = new EnumMap<>(Kind.class);
     private static final String END_MARKER = "end";
 
-    final BlockingLeaseStore store;
+    public final BlockingLeaseStore store;
     final LeaseBatches batches;
 
     private final BlockingQueue<String> wakeUps = new LinkedBlockingQueue<>();
@@ -60,7 +60,7 @@ final class LeaseStoreFixture {
     private final Runnable markLegacyWaiter;
     private final AutoCloseable connections;
 
-    LeaseStoreFixture(Kind kind) {
+    public LeaseStoreFixture(Kind kind) {
         if (kind.compareTo(Kind.REDIS) < 0) {
             DataSource pool = RealDatabase.valueOf(kind.name()).dataSource();
             LockTable table = StoppedClock.newTable(pool);
@@ -124,7 +124,7 @@ final class LeaseStoreFixture {
     /**
      * Creates a request whose ticket (its position in the lock's queue) is later than those of all earlier requests.
      */
-    static LeaseRequest request(Resource resource, String node) {
+    public static LeaseRequest request(Resource resource, String node) {
         ProcessId process = new ProcessId(node, 1);
         return new LeaseRequest(
                 resource,
@@ -147,12 +147,12 @@ final class LeaseStoreFixture {
      * Writes the marker that releases 0.1 and 0.2 write when they wait for a lock that is already reserved for another
      * ticket.
      */
-    void simulateLegacyWaiter() {
+    public void simulateLegacyWaiter() {
         markLegacyWaiter.run();
     }
 
     /** Returns the wake-ups since the last call. */
-    List<String> wakeUps() throws InterruptedException {
+    public List<String> wakeUps() throws InterruptedException {
         sendEndMarker.run();
         List<String> payloads = new ArrayList<>();
         for (String payload = wakeUps.take(); !payload.equals(END_MARKER); payload = wakeUps.take()) {
@@ -161,7 +161,7 @@ final class LeaseStoreFixture {
         return payloads;
     }
 
-    void close() throws Exception {
+    public void close() throws Exception {
         connections.close();
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.schema.Catalog;
+import io.coordination.jdbc.internal.dialect.Catalog;
 import io.coordination.jdbc.internal.schema.TableChange;
 import java.io.IOException;
 import java.io.UncheckedIOException;

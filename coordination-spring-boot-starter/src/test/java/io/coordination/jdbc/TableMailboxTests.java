@@ -3,6 +3,7 @@ package io.coordination.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.discovery.Mailbox.Packet;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

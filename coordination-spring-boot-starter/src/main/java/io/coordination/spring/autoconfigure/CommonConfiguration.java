@@ -2,6 +2,10 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.autoconfigure.internal.instance.NodeIdClaim;
+import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
+import io.coordination.spring.autoconfigure.internal.lifecycle.ShutdownAwaiter;
 import io.coordination.time.TimeSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;

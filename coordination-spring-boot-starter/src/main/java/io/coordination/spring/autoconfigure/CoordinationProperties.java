@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.Internal;
 import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.jdbc.JobTable;
@@ -7,6 +8,7 @@ import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.OnLost;
+import io.coordination.spring.autoconfigure.internal.instance.NodeName;
 import io.coordination.spring.page.PageSettings;
 import java.time.Duration;
 import java.util.List;
@@ -153,24 +155,37 @@ public record CoordinationProperties(
         REDIS
     }
 
-    /** The configured store, or the default. */
-    Store effectiveStore() {
+    /**
+     * The configured store, or the default.
+     *
+     * @hidden
+     */
+    @Internal
+    public Store effectiveStore() {
         if (store == null || store == Store.PEERS && !peers.enabled()) {
             return peers.members().isEmpty() ? Store.LOCAL : Store.PEERS;
         }
         return store;
     }
 
-    /** Returns whether instances discover each other through the store. */
-    boolean isDiscoveryEnabled() {
+    /**
+     * Returns whether instances discover each other through the store.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isDiscoveryEnabled() {
         return peers.enabled() && peers.members().isEmpty() && (store == Store.JDBC || store == Store.REDIS);
     }
 
     /**
      * The configured node id, or the host name. Only for checks that run before {@code LocalInstance}, which has the
      * actual node id, is available.
+     *
+     * @hidden
      */
-    String effectiveNodeId() {
+    @Internal
+    public String effectiveNodeId() {
         return nodeId != null ? nodeId : NodeName.localHostName(System.getenv());
     }
 
@@ -562,8 +577,13 @@ public record CoordinationProperties(
             @Nullable String prefix,
             @DefaultValue("0") int waitReplicas) {
 
-        /** The configured prefix, or one derived from the application name. */
-        String effectivePrefix(Environment environment) {
+        /**
+         * The configured prefix, or one derived from the application name.
+         *
+         * @hidden
+         */
+        @Internal
+        public String effectivePrefix(Environment environment) {
             return prefix != null
                     ? prefix
                     : "coordination:" + environment.getProperty("spring.application.name", "default");

@@ -6,6 +6,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LongWaits;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.annotation.Qualifier;

@@ -2,7 +2,12 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
-import io.coordination.spring.autoconfigure.TableInitializer.Table;
+import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
+import io.coordination.spring.autoconfigure.internal.store.DataSources;
+import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
+import io.coordination.spring.autoconfigure.internal.store.TableInitializer.Table;
+import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.spring.internal.fencing.FenceSweeper;
 import io.coordination.spring.internal.fencing.FencedManagers;
 import io.coordination.spring.internal.fencing.JdbcMethodFencing;

@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.Internal;
 import io.coordination.causal.MessageSettings;
 import io.coordination.causal.Publishing;
 import io.coordination.causal.SubscriberOptions;
@@ -98,7 +99,9 @@ public record MessageProperties(
             this(concurrency, attempts, firstBackoff, longestBackoff, timeout, Publishing.NOW);
         }
 
-        SubscriberOptions applyTo(SubscriberOptions declared) {
+        /** @hidden */
+        @Internal
+        public SubscriberOptions applyTo(SubscriberOptions declared) {
             return new SubscriberOptions(
                     concurrency == null ? declared.concurrency() : concurrency,
                     attempts == null ? declared.attempts() : attempts,
@@ -114,15 +117,22 @@ public record MessageProperties(
         return new MessageSettings(window, unhandledBytes.toBytes(), bufferedBytes.toBytes(), patience);
     }
 
-    /** Returns the publishing mode of each topic whose messages are not sent immediately. */
-    Map<String, Publishing> publishing() {
+    /**
+     * Returns the publishing mode of each topic whose messages are not sent immediately.
+     *
+     * @hidden
+     */
+    @Internal
+    public Map<String, Publishing> publishing() {
         return topics.entrySet().stream()
                 .filter(topic -> topic.getValue().publish() != Publishing.NOW)
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, topic -> topic.getValue().publish()));
     }
 
-    Set<String> durableTopics() {
+    /** @hidden */
+    @Internal
+    public Set<String> durableTopics() {
         return topics.entrySet().stream()
                 .filter(topic -> topic.getValue().publish() == Publishing.DURABLE)
                 .map(Map.Entry::getKey)

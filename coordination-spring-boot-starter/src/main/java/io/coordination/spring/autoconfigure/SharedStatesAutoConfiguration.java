@@ -1,7 +1,11 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.JdbcStateStore;
-import io.coordination.spring.autoconfigure.TableInitializer.Table;
+import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
+import io.coordination.spring.autoconfigure.internal.store.DataSources;
+import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
+import io.coordination.spring.autoconfigure.internal.store.TableInitializer.Table;
+import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateManagers;

@@ -1,6 +1,7 @@
 package io.coordination.spring.method;
 
 import io.coordination.CoordinationException;
+import io.coordination.Internal;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 
@@ -27,8 +28,11 @@ public final class CallInterruptedException extends CoordinationException {
      *
      * @param awaited a description of what the caller was waiting for
      * @throws InterruptedException if the method declares it
+     *
+     * @hidden
      */
-    static CallInterruptedException of(String awaited, Method method, InterruptedException interrupted)
+    @Internal
+    public static CallInterruptedException of(String awaited, Method method, InterruptedException interrupted)
             throws InterruptedException {
         if (Arrays.stream(method.getExceptionTypes())
                 .anyMatch(type -> type.isAssignableFrom(InterruptedException.class))) {

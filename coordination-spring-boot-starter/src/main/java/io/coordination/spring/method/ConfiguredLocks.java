@@ -48,13 +48,13 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
      * Merges the settings for a lock. The settings for its name take precedence over the annotation, and both take
      * precedence over the settings for all locks.
      */
-    LockSettings resolveSettings(String name, LockSettings annotated) {
+    public LockSettings resolveSettings(String name, LockSettings annotated) {
         return names.getOrDefault(variables.entryFor(name), LockSettings.NONE)
                 .withDefaults(annotated.withDefaults(all));
     }
 
     /** Like {@link #resolveSettings}, without the settings for all locks. */
-    LockSettings ownSettings(String name, LockSettings annotated) {
+    public LockSettings ownSettings(String name, LockSettings annotated) {
         return names.getOrDefault(variables.entryFor(name), LockSettings.NONE).withDefaults(annotated);
     }
 }

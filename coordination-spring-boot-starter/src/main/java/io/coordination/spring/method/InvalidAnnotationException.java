@@ -1,6 +1,7 @@
 package io.coordination.spring.method;
 
 import io.coordination.CoordinationException;
+import io.coordination.Internal;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -16,8 +17,11 @@ public final class InvalidAnnotationException extends CoordinationException {
      * Creates the exception.
      *
      * @param problems the problems, each naming its bean and method
+     *
+     * @hidden
      */
-    InvalidAnnotationException(List<String> problems) {
+    @Internal
+    public InvalidAnnotationException(List<String> problems) {
         super(buildMessage(problems), null);
     }
 

@@ -109,7 +109,7 @@ public record LockSettings(
         return waitAtMost != null || retryInterval != null || maxRetries != null;
     }
 
-    LockOptions withDefaults(LockOptions defaults) {
+    public LockOptions withDefaults(LockOptions defaults) {
         return new LockOptions(
                 lease == null ? defaults.lease() : lease,
                 definesWait() ? waitAtMost : defaults.waitAtMost(),

@@ -10,6 +10,8 @@ import io.coordination.spring.actuate.MessagesReport;
 import io.coordination.spring.actuate.OperationsReport;
 import io.coordination.spring.actuate.PeerReport;
 import io.coordination.spring.actuate.StateRow;
+import io.coordination.spring.autoconfigure.internal.startup.CoordinationFailureAnalyzer;
+import io.coordination.spring.autoconfigure.internal.startup.StarterHints;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
+import io.coordination.spring.autoconfigure.internal.store.TableInitializer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;

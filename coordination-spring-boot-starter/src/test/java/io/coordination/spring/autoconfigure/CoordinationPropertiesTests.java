@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.lock.LockOptions;
 import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
+import io.coordination.spring.autoconfigure.internal.binding.PropertyNames;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

@@ -21,13 +21,13 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /** Tests that waiters detect a free lock without a notification, long before the lease would have expired. */
-class LostWakeUpsTests {
+public class LostWakeUpsTests {
 
     private static final Resource SEAT = Resource.of("seat", "lost wake-ups");
     private static final LockOptions LONG_WAIT =
             LockOptions.defaults().withLease(Duration.ofHours(1)).withWaitAtMost(Duration.ofMinutes(1));
 
-    static final ApplicationContextRunner CONTEXT_RUNNER = new ApplicationContextRunner()
+    public static final ApplicationContextRunner CONTEXT_RUNNER = new ApplicationContextRunner()
             .withPropertyValues("spring.application.name=box")
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,

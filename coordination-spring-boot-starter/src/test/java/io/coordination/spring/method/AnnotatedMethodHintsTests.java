@@ -7,6 +7,7 @@ import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.WithLock;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
+import io.coordination.spring.method.internal.expression.CallRoot;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
+import io.coordination.spring.method.internal.advice.AnnotatedMethodAdvisor;
 import io.micrometer.context.ContextRegistry;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;

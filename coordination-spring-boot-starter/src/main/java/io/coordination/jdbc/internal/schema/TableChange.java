@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.schema;
 
+import io.coordination.jdbc.internal.dialect.Catalog;
 import java.util.List;
 import org.springframework.util.StringUtils;
 

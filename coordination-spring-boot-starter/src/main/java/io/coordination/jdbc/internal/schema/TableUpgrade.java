@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.schema;
 
+import io.coordination.jdbc.internal.dialect.Catalog;
 import io.coordination.runtime.LogText;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.transaction;
 
+import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.transaction;
 
+import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.transaction;
 
+import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

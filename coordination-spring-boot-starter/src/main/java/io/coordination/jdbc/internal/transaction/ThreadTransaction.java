@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.transaction;
 
 import io.coordination.TransactionAbortedException;
+import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,5 +1,8 @@
 package io.coordination.jdbc.internal.transaction;
 
+import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
+import io.coordination.jdbc.internal.dialect.RollbackBehavior;
+import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;

@@ -1,0 +1,159 @@
+package io.coordination.jdbc.internal.connection;
+
+import io.coordination.jdbc.NetworkTimeout;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.PostgresDialect;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionOutcome;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
+
+/**
+ * Runs statements on a data source, in the calling thread's {@link ThreadTransaction} or outside it.
+ *
+ * <p>The transaction belongs to the caller: this class never ends it early or retries a statement in it, and all
+ * exceptions propagate to the caller.
+ */
+public final class CallersTransaction {
+
+    /**
+     * When PostgreSQL plans a statement. A plan that is cached while a table is small would keep scanning that table.
+     */
+    public enum Planning {
+        CACHED,
+        EACH_TIME
+    }
+
+    private final DataSource dataSource;
+    private final JdbcTemplate jdbc;
+    private final AutoCommitRunner autoCommitRunner;
+    private final FeatureTables tables;
+
+    public CallersTransaction(DataSource dataSource, FeatureTables tables) {
+        this.tables = tables;
+        this.dataSource = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
+        this.jdbc = new JdbcTemplate(this.dataSource, true);
+        this.autoCommitRunner = new AutoCommitRunner(this.dataSource, NetworkTimeout.DEFAULT_TIMEOUT, tables);
+    }
+
+    public DataSource dataSource() {
+        return dataSource;
+    }
+
+    /** Compares as Spring does when it binds a connection, so proxies count as their targets. */
+    public boolean uses(DataSource other) {
+        return TransactionSynchronizationUtils.unwrapResourceIfNecessary(dataSource)
+                .equals(TransactionSynchronizationUtils.unwrapResourceIfNecessary(
+                        KnownDataSources.unwrapTransactionAwareProxy(other)));
+    }
+
+    /** Runs statements in this transaction, with a temporary network timeout on its connection. */
+    public <T> T runInside(Function<JdbcTemplate, T> statements) {
+        return Objects.requireNonNull(jdbc.execute((Connection connection) -> NetworkTimeout.runWithTimeout(
+                connection, () -> tables.withErrorExplanation(connection, () -> statements.apply(jdbc)))));
+    }
+
+    /** Runs statements in this transaction, or without a transaction if the thread has none. */
+    public <T> T run(Function<JdbcTemplate, T> statements) {
+        return isActive() ? runInside(statements) : runOutside(statements);
+    }
+
+    /** Runs statements in auto-commit mode. They are retried after transient failures such as deadlocks. */
+    public <T> T runOutside(Function<JdbcTemplate, T> statements) {
+        return autoCommitRunner.run(autoCommitJdbc -> {
+            Dialect.of(autoCommitJdbc).limitLockWait(autoCommitJdbc);
+            return statements.apply(autoCommitJdbc);
+        });
+    }
+
+    /**
+     * Returns the transaction with which the thread's writes are committed or rolled back, or null if there is none.
+     */
+    public @Nullable ThreadTransaction find() {
+        return ThreadTransaction.on(dataSource);
+    }
+
+    public ThreadTransaction require() {
+        return Objects.requireNonNull(find(), "The transaction has ended.");
+    }
+
+    public boolean isActive() {
+        return find() != null;
+    }
+
+    /** Makes the commit fail if the transaction has lost the lock of the row, and a larger number is stored there. */
+    public void watchRowLock(HighWaterMarkUpdate update, Supplier<RuntimeException> failure) {
+        require().watchRowLock(update.id(), () -> {
+            if (runInside(update::isSuperseded)) {
+                throw failure.get();
+            }
+        });
+    }
+
+    /**
+     * Notifies the callback, after this transaction has completed, of whether it was committed. Without a transaction,
+     * the callback runs immediately.
+     */
+    public void afterCompletion(Consumer<Boolean> callback) {
+        ThreadTransaction transaction = find();
+        if (transaction == null) {
+            callback.accept(true);
+        } else {
+            TransactionOutcome.addListener(
+                    transaction, status -> callback.accept(status == TransactionOutcome.Status.COMMITTED));
+        }
+    }
+
+    /**
+     * Schedules a statement to be sent together with the commit. If it fails, the server skips the commit. Returns
+     * false if the caller must run the statement itself.
+     *
+     * @param wrapper runs the statement and the commit, or throws
+     */
+    public boolean sendWithCommit(Sql statement, Planning planning, Consumer<Runnable> wrapper) {
+        return runInside(template -> Dialect.of(template).canPipeline(template))
+                && require()
+                        .commitWith(
+                                () -> wrapper.accept(() -> runInside(template -> runAndCommit(statement, planning))));
+    }
+
+    private boolean runAndCommit(Sql statement, Planning planning) {
+        return Boolean.TRUE.equals(jdbc.execute(statement.text() + "; commit", (PreparedStatement pipelined) -> {
+            if (planning == Planning.EACH_TIME) {
+                PostgresDialect.forceReplanning(pipelined);
+            }
+            new ArgumentPreparedStatementSetter(statement.values()).setValues(pipelined);
+            return pipelined.execute();
+        }));
+    }
+
+    /**
+     * Like {@link #sendWithCommit}, for an update or delete that must change the given number of rows. Otherwise the
+     * transaction is rolled back with the given exception.
+     */
+    public boolean requireWithCommit(Sql change, Planning planning, int rows, Supplier<RuntimeException> failure) {
+        Sql checked = new Sql("with changed as (")
+                .add(change)
+                .add(" returning 1) select 1 / cast(count(*) = " + rows + " as integer) from changed");
+        return sendWithCommit(checked, planning, commit -> {
+            try {
+                commit.run();
+            } catch (RuntimeException refusal) {
+                throw SqlErrors.isDivisionByZero(refusal) ? failure.get() : refusal;
+            }
+        });
+    }
+}

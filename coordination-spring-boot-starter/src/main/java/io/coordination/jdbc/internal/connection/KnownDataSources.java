@@ -1,0 +1,199 @@
+package io.coordination.jdbc.internal.connection;
+
+import java.sql.Connection;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.PropertyAccessor;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.util.ClassUtils;
+
+/** Finds the pool or driver behind a wrapped data source and reads its current settings. */
+public final class KnownDataSources {
+
+    private static final int MAX_WRAPPER_DEPTH = 20;
+
+    /** The settings readers, keyed by class name because all of these classes are optional dependencies. */
+    private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
+            "com.zaxxer.hikari.HikariDataSource", pool -> HikariSettingsReader.of(pool),
+            "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::readTomcatSettings,
+            "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::readDbcpSettings,
+            "com.mchange.v2.c3p0.ComboPooledDataSource", KnownDataSources::readC3p0Settings,
+            "com.alibaba.druid.pool.DruidDataSource", KnownDataSources::readDruidSettings,
+            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource", KnownDataSources::readUnpooledSettings,
+            "org.postgresql.ds.PGSimpleDataSource", KnownDataSources::readUnpooledSettings,
+            "org.mariadb.jdbc.MariaDbDataSource", KnownDataSources::readUnpooledSettings,
+            "com.mysql.cj.jdbc.MysqlDataSource", KnownDataSources::readUnpooledSettings,
+            "org.h2.jdbcx.JdbcDataSource", KnownDataSources::readUnpooledSettings);
+
+    private KnownDataSources() {}
+
+    /** Unwraps a proxy that would return the connection of the caller's transaction. */
+    public static DataSource unwrapTransactionAwareProxy(DataSource dataSource) {
+        return dataSource instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : dataSource;
+    }
+
+    /** Whether the data source chooses a database for each connection, such as that of a tenant. */
+    public static boolean isRouted(@Nullable DataSource dataSource) {
+        return dataSource instanceof AbstractRoutingDataSource
+                || dataSource instanceof DelegatingDataSource proxy && isRouted(proxy.getTargetDataSource());
+    }
+
+    /** Returns the data source itself unless it is routed. Returns null if its router has no default target. */
+    public static @Nullable DataSource defaultTarget(@Nullable DataSource dataSource) {
+        if (dataSource instanceof AbstractRoutingDataSource router) {
+            return defaultTarget(router.getResolvedDefaultDataSource());
+        }
+        return dataSource instanceof DelegatingDataSource proxy && isRouted(proxy)
+                ? defaultTarget(proxy.getTargetDataSource())
+                : dataSource;
+    }
+
+    /** Returns null if the data source is of an unknown type or does not expose its settings. */
+    public static @Nullable ConnectionSettings readSettings(DataSource outermost) throws Exception {
+        DataSource layer = outermost;
+        for (int depth = 0; layer != null && depth < MAX_WRAPPER_DEPTH; depth++) {
+            for (Class<?> type = layer.getClass();
+                    type != null && !(layer instanceof Advised);
+                    type = type.getSuperclass()) {
+                Function<DataSource, @Nullable ConnectionSettings> reader = READERS.get(type.getName());
+                if (reader != null) {
+                    return reader.apply(layer);
+                }
+            }
+            layer = unwrap(layer);
+        }
+        return null;
+    }
+
+    /**
+     * Returns the name of an exhausted pool. Returns null for a HikariCP pool with spare capacity, because that pool is
+     * only waiting for the database. Avoids the pool's {@code toString()}, which may contain a password.
+     */
+    static @Nullable String getPoolNameIfExhausted(DataSource pool) {
+        PropertyAccessor accessor = new BeanWrapperImpl(pool);
+        if (!accessor.isReadableProperty("hikariPoolMXBean.activeConnections")) {
+            return ClassUtils.getUserClass(pool).getName();
+        }
+        return Objects.equals(
+                        accessor.getPropertyValue("hikariPoolMXBean.activeConnections"),
+                        accessor.getPropertyValue("maximumPoolSize"))
+                ? getStringProperty(accessor, "poolName")
+                : null;
+    }
+
+    private static @Nullable DataSource unwrap(DataSource wrapper) throws Exception {
+        if (wrapper instanceof Advised proxy) {
+            // This also resolves the current target of a bean that is refreshed with new credentials
+            return (DataSource) proxy.getTargetSource().getTarget();
+        }
+        if (wrapper instanceof DelegatingDataSource delegating) {
+            return delegating.getTargetDataSource();
+        }
+        for (String name : READERS.keySet()) {
+            Class<?> type = ClassUtils.isPresent(name, null) ? ClassUtils.resolveClassName(name, null) : null;
+            if (type != null && wrapper.isWrapperFor(type)) {
+                return (DataSource) wrapper.unwrap(type);
+            }
+        }
+        return null;
+    }
+
+    /** Returns null for a data source that shares a single connection, because it cannot open new ones. */
+    private static @Nullable ConnectionSettings readUnpooledSettings(DataSource connectionSource) {
+        return connectionSource instanceof SingleConnectionDataSource
+                ? null
+                : new ConnectionSettings(connectionSource::getConnection, null, null, List.of());
+    }
+
+    private static @Nullable ConnectionSettings readTomcatSettings(DataSource pool) {
+        PropertyAccessor settings = new BeanWrapperImpl(
+                Objects.requireNonNull(new BeanWrapperImpl(pool).getPropertyValue("poolProperties")));
+        SqlCall<Connection> connectionSource = connectionSource(
+                settings, "url", "driverClassName", "username", settings.getPropertyValue("dbProperties"));
+        return connectionSource == null
+                ? null
+                : new ConnectionSettings(
+                        connectionSource,
+                        getStringProperty(settings, "defaultCatalog"),
+                        null,
+                        Stream.ofNullable(getStringProperty(settings, "initSQL"))
+                                .toList());
+    }
+
+    private static @Nullable ConnectionSettings readDbcpSettings(DataSource pool) {
+        PropertyAccessor settings = new BeanWrapperImpl(pool);
+        // The connection properties have no public getter
+        Object properties = new DirectFieldAccessor(pool).getPropertyValue("connectionProperties");
+        SqlCall<Connection> connectionSource =
+                connectionSource(settings, "url", "driverClassName", "username", properties);
+        return connectionSource == null
+                ? null
+                : new ConnectionSettings(
+                        connectionSource,
+                        getStringProperty(settings, "defaultCatalog"),
+                        getStringProperty(settings, "defaultSchema"),
+                        getInitSql(settings));
+    }
+
+    private static @Nullable ConnectionSettings readDruidSettings(DataSource pool) {
+        PropertyAccessor settings = new BeanWrapperImpl(pool);
+        SqlCall<Connection> connectionSource = connectionSource(
+                settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
+        return connectionSource == null
+                ? null
+                : new ConnectionSettings(
+                        connectionSource, getStringProperty(settings, "defaultCatalog"), null, getInitSql(settings));
+    }
+
+    private static @Nullable ConnectionSettings readC3p0Settings(DataSource pool) {
+        PropertyAccessor settings = new BeanWrapperImpl(pool);
+        SqlCall<Connection> connectionSource =
+                connectionSource(settings, "jdbcUrl", "driverClass", "user", settings.getPropertyValue("properties"));
+        return connectionSource == null ? null : new ConnectionSettings(connectionSource, null, null, List.of());
+    }
+
+    /**
+     * Returns a call that opens a connection with the pool's settings, or null if the pool has no URL. The string
+     * arguments are the names of the pool's properties.
+     */
+    private static @Nullable SqlCall<Connection> connectionSource(
+            PropertyAccessor settings,
+            String urlProperty,
+            String driverClassProperty,
+            String userProperty,
+            @Nullable Object properties) {
+        String jdbcUrl = getStringProperty(settings, urlProperty);
+        return jdbcUrl == null
+                ? null
+                : ConnectionSettings.createOpener(
+                        jdbcUrl,
+                        getStringProperty(settings, driverClassProperty),
+                        properties instanceof Map<?, ?> map ? map : Map.of(),
+                        getStringProperty(settings, userProperty),
+                        getStringProperty(settings, "password"));
+    }
+
+    private static @Nullable String getStringProperty(PropertyAccessor settings, String property) {
+        return (String) settings.getPropertyValue(property);
+    }
+
+    private static List<String> getInitSql(PropertyAccessor settings) {
+        return settings.getPropertyValue("connectionInitSqls") instanceof Collection<?> statements
+                ? statements.stream().map(String::valueOf).toList()
+                : List.of();
+    }
+}

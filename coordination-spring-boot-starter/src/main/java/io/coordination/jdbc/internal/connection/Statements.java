@@ -1,0 +1,143 @@
+package io.coordination.jdbc.internal.connection;
+
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.sql.Sql;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.ResultSetExtractor;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
+
+/**
+ * Runs statements in order on one connection. If the database supports pipelining, they are buffered until
+ * {@link #send} and share one round trip, so results are complete only after that call.
+ */
+public final class Statements {
+
+    private record PendingStatement(Sql sql, ResultSetExtractor<?> rows, IntConsumer count) {}
+
+    public final Dialect dialect;
+
+    private final JdbcTemplate jdbc;
+    private final boolean isPipelined;
+    private final List<PendingStatement> pending = new ArrayList<>();
+
+    /** Statements that are prepended to each round trip outside a transaction. */
+    private List<String> settings = List.of();
+
+    public Statements(JdbcTemplate jdbc) {
+        this.jdbc = jdbc;
+        this.dialect = Dialect.of(jdbc);
+        this.isPipelined = dialect.canPipeline(jdbc);
+    }
+
+    /** Runs statements in one transaction, on a connection in auto-commit mode. */
+    public static <T> T runInTransaction(
+            JdbcTemplate jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
+        Statements statements = new Statements(jdbc);
+        try {
+            begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)));
+            T result = body.apply(statements);
+            statements.execute(new Sql("commit"));
+            statements.send();
+            return result;
+        } catch (RuntimeException | Error failure) {
+            try {
+                jdbc.execute("rollback");
+            } catch (DataAccessException rollbackFailure) {
+                failure.addSuppressed(rollbackFailure);
+            }
+            throw failure;
+        }
+    }
+
+    /** Runs statements that do not need to share a transaction. */
+    public static <T> T runWithoutTransaction(JdbcTemplate jdbc, Dialect.Commit commit, Function<Statements, T> body) {
+        Statements statements = new Statements(jdbc);
+        statements.settings = statements.isPipelined ? statements.dialect.settingStatements(commit) : List.of();
+        T result = body.apply(statements);
+        statements.send();
+        return result;
+    }
+
+    /** Sends the pending statements and queries the table format immediately. */
+    public TableFormat readTableFormat(String table) {
+        send();
+        return TableFormat.of(jdbc, table, "");
+    }
+
+    public void execute(Sql sql) {
+        add(new PendingStatement(sql, rows -> true, count -> {}));
+    }
+
+    /**
+     * Adds a statement and returns a counter that receives the number of rows that the statement inserts or deletes.
+     */
+    public AtomicInteger count(Sql sql) {
+        AtomicInteger count = new AtomicInteger();
+        add(new PendingStatement(sql, rows -> true, count::set));
+        return count;
+    }
+
+    public <T> List<T> query(Sql sql, RowMapper<T> mapper) {
+        List<T> result = new ArrayList<>();
+        add(new PendingStatement(
+                sql, rows -> result.addAll(new RowMapperResultSetExtractor<>(mapper).extractData(rows)), count -> {}));
+        return result;
+    }
+
+    /** Like {@link #query}, but sends the pending statements immediately. */
+    public <T> List<T> queryNow(Sql sql, RowMapper<T> mapper) {
+        List<T> result = query(sql, mapper);
+        send();
+        return result;
+    }
+
+    private void add(PendingStatement statement) {
+        if (pending.isEmpty()) {
+            settings.forEach(sql -> pending.add(new PendingStatement(new Sql(sql), rows -> true, count -> {})));
+        }
+        pending.add(statement);
+        if (!isPipelined) {
+            send();
+        }
+    }
+
+    public void send() {
+        if (pending.isEmpty()) {
+            return;
+        }
+        List<PendingStatement> batch = List.copyOf(pending);
+        pending.clear();
+        Sql joined = new Sql("").addEach(batch, "; ", PendingStatement::sql);
+        Object unused = jdbc.execute(joined.text(), (PreparedStatement statement) -> {
+            new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
+            boolean hasRows = statement.execute();
+            for (int i = 0; i < batch.size(); i++) {
+                readResult(statement, i == 0 ? hasRows : statement.getMoreResults(), batch.get(i));
+            }
+            return batch;
+        });
+    }
+
+    private static void readResult(Statement statement, boolean hasRows, PendingStatement target) throws SQLException {
+        if (hasRows) {
+            try (ResultSet rows = statement.getResultSet()) {
+                Object unused = target.rows().extractData(rows);
+            }
+        } else {
+            target.count().accept(statement.getUpdateCount());
+        }
+    }
+}

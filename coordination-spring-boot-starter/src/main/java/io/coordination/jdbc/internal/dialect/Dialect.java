@@ -1,0 +1,331 @@
+package io.coordination.jdbc.internal.dialect;
+
+import io.coordination.jdbc.internal.sql.Claim;
+import io.coordination.jdbc.internal.sql.FoundPermit;
+import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.sql.LeaseRow;
+import io.coordination.jdbc.internal.sql.PermitClaim;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.sql.TakeRules;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowMapper;
+
+/** Encapsulates the differences between databases. The default methods use standard SQL. */
+public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, GenericDialect {
+
+    /** Whether a write must be flushed to disk before the database acknowledges it. */
+    enum Commit {
+        DURABLE,
+
+        /** The write may be lost in a database crash, which only delays waiters. */
+        MAY_BE_LOST
+    }
+
+    static Dialect of(JdbcOperations jdbc) {
+        return Objects.requireNonNull(jdbc.execute((Connection connection) -> of(connection)));
+    }
+
+    static Dialect of(Connection connection) throws SQLException {
+        return forProductName(connection.getMetaData().getDatabaseProductName());
+    }
+
+    /** Determines the dialect from a JDBC URL, before a connection is available. */
+    static Dialect ofUrl(String url) {
+        return forProductName(Stream.of("PostgreSQL", "MariaDB", "MySQL", "H2")
+                .filter(product -> url.contains(":" + product.toLowerCase(Locale.ROOT) + ":"))
+                .findFirst()
+                .orElse("this database"));
+    }
+
+    private static Dialect forProductName(String product) {
+        return switch (product) {
+            case "PostgreSQL" -> new PostgresDialect();
+            case "MariaDB", "MySQL" -> new MySqlDialect();
+            case "H2" -> new H2Dialect();
+            default -> new GenericDialect(product);
+        };
+    }
+
+    /**
+     * Returns SQL for the start time of the statement in microseconds since the epoch, independent of time zone and
+     * transaction.
+     *
+     * @throws IllegalStateException if locks and states are not supported on this database
+     */
+    String now();
+
+    /** Returns the character set of a table's columns, as reported by the database. */
+    default @Nullable String characterSet(JdbcOperations jdbc, String table) {
+        return "UTF8";
+    }
+
+    // ---- connections
+
+    /**
+     * Whether the driver supports network timeouts. This cannot be probed, because HikariCP closes a connection whose
+     * driver rejects the call.
+     */
+    default boolean hasNetworkTimeout() {
+        return true;
+    }
+
+    /** Returns driver properties that time out a login to an unresponsive server. */
+    default Map<String, String> loginTimeouts() {
+        return Map.of();
+    }
+
+    /**
+     * Returns a statement that sets a short row lock timeout on a dedicated connection, or null if {@link #update} and
+     * {@link #take} set it themselves.
+     */
+    default @Nullable String shortLockTimeout() {
+        return null;
+    }
+
+    /** Limits the wait for a locked row outside the caller's transaction, if the database has no limit of its own. */
+    default void limitLockWait(JdbcTemplate jdbc) {}
+
+    // ---- locks
+
+    /** Throws {@link IllegalStateException} if this database or its settings do not support locks. */
+    default void requireLockSupport(JdbcOperations jdbc) {}
+
+    /**
+     * Describes the setting that lets a database crash lose grants, and the remedy. Returns null if there is no such
+     * setting.
+     */
+    default @Nullable String durabilityWarning(JdbcOperations jdbc) {
+        return null;
+    }
+
+    /**
+     * Applies {@link TakeRules} to the rows of all claims in one statement, in claim order. Returns the resulting rows
+     * in any order.
+     */
+    List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims);
+
+    /**
+     * Finds the first available permit for each search in one statement, and takes it if no other request is waiting
+     * for it. Returns one result for each search that found a permit, or null if this database does not support the
+     * statement.
+     */
+    default @Nullable List<FoundPermit> searchPermits(
+            JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
+        return null;
+    }
+
+    /** Returns a condition that a column equals one of the given strings. */
+    default Sql in(String column, List<String> strings) {
+        // Pad to a power of two to limit the number of distinct prepared statements
+        int parameters = Integer.highestOneBit(strings.size() * 2 - 1);
+        Object[] values = Arrays.copyOf(strings.toArray(), parameters);
+        Arrays.fill(values, strings.size(), parameters, strings.get(0));
+        return new Sql(column + " in (?" + ", ?".repeat(parameters - 1) + ")", values);
+    }
+
+    /** Returns the table reference for a statement that selects rows by id. */
+    default String tableReferenceById(String table) {
+        return table;
+    }
+
+    /** Returns the start of a statement that deletes rows by id. */
+    default String deleteByIdPrefix(String table) {
+        return "delete from " + table;
+    }
+
+    /** Updates rows by id and returns the row count. */
+    default int update(JdbcOperations jdbc, Sql sql, Commit commit) {
+        return jdbc.update(sql.text(), sql.values());
+    }
+
+    /** Reads rows by id. */
+    default <T> List<T> query(JdbcOperations jdbc, Sql sql, RowMapper<T> mapper) {
+        return jdbc.query(sql.text(), mapper, sql.values());
+    }
+
+    // ---- durable topics
+
+    /** Returns SQL for the time of a statement, which is the same for all its rows. */
+    default Sql statementTime() {
+        return new Sql(now());
+    }
+
+    /** Whether several statements can be sent as one. */
+    default boolean canPipeline(JdbcOperations jdbc) {
+        return false;
+    }
+
+    /** Returns the statements that precede the library's short statements and apply settings until the commit. */
+    default List<String> settingStatements(Commit commit) {
+        return List.of();
+    }
+
+    /** Returns the statements that begin a short transaction on a connection in auto-commit mode. */
+    default List<String> beginStatements(Commit commit) {
+        return List.of("begin");
+    }
+
+    /** Returns the statements that begin a transaction that may read many rows without locking them. */
+    default List<String> beginBulkStatements() {
+        return List.of("begin");
+    }
+
+    /**
+     * Returns a statement that makes the server end idle transactions on a dedicated connection, or null if
+     * {@link #beginStatements} handles this or the database does not support it.
+     */
+    default @Nullable String idleTransactionTimeout() {
+        return null;
+    }
+
+    /**
+     * Returns a single statement that assigns messages the positions after the head of their topic and advances the
+     * head. The statement returns the number of messages, or no row if there are none. Returns null if this database
+     * needs several statements.
+     */
+    default @Nullable Sql assignPositionsSql(String log, String cursors, String headId, Sql firstIds) {
+        return null;
+    }
+
+    /** Returns SQL for the 1-based position of a column's value in a list of strings. */
+    default Sql positionIn(String column, List<String> strings) {
+        return new Sql("case " + column + " ")
+                .addEach(
+                        IntStream.range(0, strings.size()).boxed().toList(),
+                        " ",
+                        i -> new Sql("when ? then " + (i + 1), strings.get(i)))
+                .add(" end");
+    }
+
+    /** Returns SQL for the rows of an insert. The values must be of type {@link String} or {@link Long}. */
+    default Sql insertRows(List<List<Object>> rows) {
+        return new Sql("values ")
+                .addEach(rows, ", ", row -> new Sql("(?" + ", ?".repeat(row.size() - 1) + ")", row.toArray()));
+    }
+
+    /** Returns SQL that runs a query for each of the given strings and combines the results. */
+    default Sql unionForEach(List<String> strings, UnaryOperator<Sql> query) {
+        return new Sql("")
+                .addEach(
+                        strings,
+                        " union all ",
+                        text -> new Sql("(")
+                                .add(query.apply(new Sql("?", text)))
+                                .add(")"));
+    }
+
+    /** Returns SQL that joins each row selected so far with one row of a large table, using an index. */
+    default Sql indexedJoin(String table, String alias, Sql condition) {
+        return new Sql("left join " + table + " " + alias + " on ")
+                .add(condition)
+                .add(" where " + alias + ".id is not null");
+    }
+
+    // ---- the caller's transaction
+
+    /** Updates rows by key, using a query plan for the current table size. Returns the row count. */
+    default int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
+        return jdbc.update(sql.text(), sql.values());
+    }
+
+    /**
+     * Returns the suffix that makes an insert skip duplicate keys, or an empty string if a transaction can continue
+     * after the error.
+     */
+    default String ignoreDuplicateClause() {
+        return "";
+    }
+
+    /**
+     * Raises a high-water mark, unless the stored value forbids the update. Returns whether the new value was stored.
+     */
+    default boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        if (mark.update(jdbc)) {
+            return true;
+        }
+        try {
+            return jdbc.update(mark.insertSql("", "?"), mark.values().toArray()) == 1;
+        } catch (DuplicateKeyException duplicate) {
+            // The row has a larger number, or another transaction has just inserted it
+            if (mark.update(jdbc)) {
+                return true;
+            }
+            if (mark.readStoredNumber(jdbc, "").isEmpty()) {
+                // The row was committed after this transaction's snapshot, so its number cannot be compared
+                throw duplicate;
+            }
+            return false;
+        }
+    }
+
+    // ---- tenants
+
+    /** Returns a query for a text that differs between servers, or null if only the URL identifies a database. */
+    default @Nullable String serverIdentityQuery() {
+        return null;
+    }
+
+    /** Returns the name of a table together with the schema in which the connection finds it. */
+    default String qualify(JdbcOperations jdbc, String table) {
+        return table;
+    }
+
+    /**
+     * Whether the connection reaches a table that another connection has found. Leaves its transaction intact.
+     *
+     * @param table a {@linkplain #qualify qualified} name
+     * @param catalog the catalog of the other connection
+     */
+    default boolean reachesTable(JdbcOperations jdbc, String table, String catalog) {
+        try {
+            jdbc.execute("select 1 from " + table + " where 1 = 0");
+            return true;
+        } catch (DataAccessException failure) {
+            if (!SqlErrors.isTableUnusable(failure)) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    // ---- fenced locks
+
+    /**
+     * Raises several marks in one statement outside any transaction, without waiting for locked rows. Returns the ids
+     * of those that were stored. Only for a database that {@linkplain #canPipeline can pipeline}.
+     */
+    default List<String> raiseHighWaterMarks(JdbcOperations jdbc, List<HighWaterMarkUpdate> marks) {
+        return List.of();
+    }
+
+    /**
+     * Waits for a lock of the database that needs no table. Returns false if the database has no such locks.
+     *
+     * @param digest 64 hexadecimal digits that name the lock
+     */
+    default boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
+        return false;
+    }
+
+    /**
+     * Returns a statement with one parameter that releases such a lock, or null if the end of the transaction does
+     * that.
+     */
+    default @Nullable Sql releaseAdvisoryLock(String digest) {
+        return null;
+    }
+}

@@ -1,0 +1,41 @@
+package io.coordination.jdbc.internal.dialect;
+
+import io.coordination.jdbc.internal.sql.Claim;
+import io.coordination.jdbc.internal.sql.LeaseRow;
+import io.coordination.jdbc.internal.sql.TakeRules;
+import java.util.List;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/**
+ * The dialect for databases that do not support locks and shared states. The fencing guard, the inbox and the outbox
+ * still work, because they need only standard SQL.
+ */
+public record GenericDialect(String product) implements Dialect {
+
+    @Override
+    public String now() {
+        throw unsupportedDatabase();
+    }
+
+    @Override
+    public boolean hasNetworkTimeout() {
+        return product.equals("Oracle") || product.equals("Microsoft SQL Server");
+    }
+
+    @Override
+    public void requireLockSupport(JdbcOperations jdbc) {
+        throw unsupportedDatabase();
+    }
+
+    @Override
+    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
+        throw unsupportedDatabase();
+    }
+
+    private IllegalStateException unsupportedDatabase() {
+        return new IllegalStateException(
+                "Locks and shared states work on PostgreSQL, MariaDB, MySQL and H2, but not on " + product
+                        + ". Set coordination.jdbc.data-source to the DataSource of a supported database, or let"
+                        + " the instances vote on locks with coordination.store=peers.");
+    }
+}

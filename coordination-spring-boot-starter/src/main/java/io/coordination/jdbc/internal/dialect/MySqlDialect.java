@@ -1,0 +1,199 @@
+package io.coordination.jdbc.internal.dialect;
+
+import io.coordination.jdbc.internal.sql.Claim;
+import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.sql.LeaseRow;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.sql.TakeRules;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/**
+ * The dialect for MariaDB and MySQL. Writes cannot return rows, but can return a single number through
+ * {@code last_insert_id}.
+ */
+record MySqlDialect() implements Dialect {
+
+    private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("", "values($1)");
+
+    /**
+     * Appended to the last assignment. Yields the fencing token base if the lease is granted and no other ticket is
+     * waiting, and 0 otherwise.
+     */
+    private static final String RETURN_TOKEN_SUFFIX =
+            " + 0 * last_insert_id(if(owner = values(owner) and next_ticket = 0 and others_wait = 0, token_base, 0))";
+
+    private static final String CHARACTER_SET_QUERY = "select min(character_set_name) from information_schema.columns"
+            + " where table_schema = coalesce(nullif(?, ''), database()) and table_name = ? and character_set_name is not null";
+
+    @Override
+    public String now() {
+        return "timestampdiff(microsecond, '1970-01-01', utc_timestamp(6))";
+    }
+
+    @Override
+    public @Nullable String characterSet(JdbcOperations jdbc, String table) {
+        int dot = table.indexOf('.');
+        return jdbc.queryForObject(
+                CHARACTER_SET_QUERY,
+                String.class,
+                table.substring(0, Math.max(0, dot)).replace("`", ""),
+                table.substring(dot + 1));
+    }
+
+    @Override
+    public Map<String, String> loginTimeouts() {
+        return Map.of("connectTimeout", "10000", "socketTimeout", "10000");
+    }
+
+    @Override
+    public String shortLockTimeout() {
+        return "set session innodb_lock_wait_timeout = 1";
+    }
+
+    /** Rejects SQL modes that change the meaning of the statements. ORACLE implies SIMULTANEOUS_ASSIGNMENT. */
+    @Override
+    public void requireLockSupport(JdbcOperations jdbc) {
+        String modes = Objects.requireNonNull(jdbc.queryForObject("select @@sql_mode", String.class));
+        for (String unsupportedMode : List.of("ORACLE", "SIMULTANEOUS_ASSIGNMENT", "EMPTY_STRING_IS_NULL")) {
+            if (List.of(modes.split(",")).contains(unsupportedMode)) {
+                throw new IllegalStateException("Locks do not work with the sql_mode " + unsupportedMode
+                        + ". Configure a separate DataSource without that mode, and set"
+                        + " coordination.jdbc.data-source to its name.");
+            }
+        }
+    }
+
+    @Override
+    public @Nullable String durabilityWarning(JdbcOperations jdbc) {
+        String flushSetting = jdbc.queryForObject("select @@innodb_flush_log_at_trx_commit", String.class);
+        return "0".equals(flushSetting) || "2".equals(flushSetting)
+                ? "The database may lose a granted lock in a crash because innodb_flush_log_at_trx_commit is "
+                        + flushSetting + ". Two instances could then hold the same lock. Set it to 1."
+                : null;
+    }
+
+    @Override
+    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
+        boolean isSingleClaim = claims.size() == 1;
+        String row =
+                "(" + rules.row("?, ?, ?, ?, ?, ?", isSingleClaim ? "last_insert_id(" + now() + ")" : now(), "?") + ")";
+        Sql upsert = new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
+                .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
+                .add(" on duplicate key update " + UPSERT_ASSIGNMENTS);
+        if (isSingleClaim) {
+            Claim claim = claims.get(0);
+            long tokenBase = executeForLastInsertId(jdbc, upsert.add(RETURN_TOKEN_SUFFIX));
+            if (tokenBase != 0) {
+                return List.of(
+                        new LeaseRow(claim.id(), claim.owner(), claim.thread(), tokenBase, claim.lease(), "", 0));
+            }
+        } else {
+            jdbc.update(upsert.text(), upsert.values());
+        }
+        Sql select = new Sql(
+                        "select " + LeaseRow.columns(now()) + " from " + tableReferenceById(rules.table()) + " where ")
+                .add(in("id", claims.stream().map(Claim::id).toList()));
+        return query(jdbc, select, LeaseRow::mapRow);
+    }
+
+    /** Forces the primary index, because a full scan of a small table would wait for every locked row. */
+    @Override
+    public String tableReferenceById(String table) {
+        return table + " force index (primary)";
+    }
+
+    @Override
+    public String deleteByIdPrefix(String table) {
+        return "delete " + table + " from " + tableReferenceById(table);
+    }
+
+    @Override
+    public List<String> beginBulkStatements() {
+        return List.of("set transaction isolation level read committed", "begin");
+    }
+
+    /**
+     * Only MariaDB executes the SQL comment. MySQL has no idle transaction timeout, only one for all idle connections;
+     * the starter's pool closes idle connections before that timeout expires.
+     */
+    @Override
+    public String idleTransactionTimeout() {
+        return "set session wait_timeout = 90 /*M! , idle_transaction_timeout = 5 */";
+    }
+
+    @Override
+    public Sql positionIn(String column, List<String> values) {
+        return new Sql("field(" + column + ", ?".repeat(values.size()) + ")", values.toArray());
+    }
+
+    @Override
+    public Sql indexedJoin(String table, String alias, Sql condition) {
+        return new Sql("straight_join " + table + " " + alias + " on ").add(condition);
+    }
+
+    /**
+     * Uses an upsert, because updating a missing row takes a gap lock, and two transactions inserting into that gap
+     * would block each other.
+     */
+    @Override
+    public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        String upsert = mark.insertSql("", "last_insert_id(?)")
+                + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), last_insert_id(values(%1$s)), %1$s + last_insert_id(0))"
+                        .formatted(mark.column(), mark.operator())
+                + mark.usedAtAssignment("", "values(used_at)");
+        return executeForLastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
+                // With useAffectedRows, the driver returns nothing if the row already had this number
+                || (mark.operator().equals("<=") && mark.isStored(jdbc));
+    }
+
+    /** The upper bits of {@code uuid_short} are the server's id and the time of its start. */
+    @Override
+    public String serverIdentityQuery() {
+        return "select concat(@@hostname, ' ', @@port, ' ', uuid_short() >> 24)";
+    }
+
+    @Override
+    public String qualify(JdbcOperations jdbc, String table) {
+        return "`"
+                + Objects.requireNonNull(jdbc.queryForObject("select database()", String.class))
+                        .replace("`", "``") + "`." + table;
+    }
+
+    /** Waits as long as for a row. */
+    @Override
+    public boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
+        if (!Integer.valueOf(1)
+                .equals(jdbc.queryForObject("select get_lock(?, @@innodb_lock_wait_timeout)", Integer.class, digest))) {
+            throw new CannotAcquireLockException(
+                    "The transaction of an earlier holder of a fenced lock has not ended in time. Repeat this transaction.");
+        }
+        return true;
+    }
+
+    @Override
+    public Sql releaseAdvisoryLock(String digest) {
+        return new Sql("do release_lock(?)", digest);
+    }
+
+    /** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */
+    private static long executeForLastInsertId(JdbcOperations jdbc, Sql update) {
+        return Objects.requireNonNull(jdbc.execute(
+                connection -> connection.prepareStatement(update.text(), Statement.RETURN_GENERATED_KEYS),
+                (PreparedStatement statement) -> {
+                    new ArgumentPreparedStatementSetter(update.values()).setValues(statement);
+                    statement.executeUpdate();
+                    try (ResultSet number = statement.getGeneratedKeys()) {
+                        return number.next() ? number.getLong(1) : 0L;
+                    }
+                }));
+    }
+}

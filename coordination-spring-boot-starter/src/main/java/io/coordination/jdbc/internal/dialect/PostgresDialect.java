@@ -1,0 +1,407 @@
+package io.coordination.jdbc.internal.dialect;
+
+import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.sql.Claim;
+import io.coordination.jdbc.internal.sql.FoundPermit;
+import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.sql.LeaseRow;
+import io.coordination.jdbc.internal.sql.PermitClaim;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.sql.TakeRules;
+import io.coordination.lock.Permit;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.PGStatement;
+import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
+import org.springframework.util.ClassUtils;
+
+/** The dialect for PostgreSQL. Batches are passed as arrays, so one prepared statement serves all batch sizes. */
+public record PostgresDialect() implements Dialect {
+
+    private static final boolean HAS_DRIVER =
+            ClassUtils.isPresent("org.postgresql.PGConnection", PostgresDialect.class.getClassLoader());
+
+    private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("held.", "excluded.$1");
+
+    /** These settings are local to the statement's transaction, so they do not leak into a pool or PgBouncer. */
+    private static final String LOCK_TIMEOUT = "set_config('lock_timeout', '500ms', true)";
+
+    /**
+     * Forces a flush on commit, because a crash must not undo a granted lock or an assigned log position, regardless of
+     * the server configuration. A stronger server setting is kept.
+     */
+    private static final String SYNCHRONOUS_COMMIT =
+            "set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)";
+
+    /** A single expression that applies the settings for statements that grant locks. */
+    private static final String GRANT_SETTINGS = "(" + LOCK_TIMEOUT + " || " + SYNCHRONOUS_COMMIT + ")";
+
+    /**
+     * Forces index scans, because a query plan created for a small table stays cached as the table grows, and only an
+     * index scan locks rows in a consistent order.
+     */
+    private static final String USE_INDEX =
+            ", set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)";
+
+    /** Commits without waiting for a flush. A later durable commit also flushes this commit. */
+    private static final String ASYNCHRONOUS_COMMIT = ", set_config('synchronous_commit', 'off', true)";
+
+    private static final String PERMIT_SEARCH_SQL = """
+            with chosen as (
+              select asked.*, found.* from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]),
+                  cast(? as bigint[]), cast(? as text[]), cast(? as bigint[]), cast(? as integer[]), cast(? as integer[]))
+                with ordinality as asked(id_beginning, key_bytes, lock_name, lock_key, owner, ticket, thread, lease, first_number, permits, search)
+              cross join lateral (
+                select permit.*, coalesce(held.needs_rules, false) as needs_rules from (
+                  select number, suffix, encode(sha256(decode(id_beginning, 'hex')
+                    || convert_to((length(key_bytes) / 2 + length(suffix)) || ':', 'UTF8') || decode(key_bytes, 'hex') || convert_to(suffix, 'UTF8')), 'hex') as id
+                  from (select mod(generate_series(first_number, first_number + permits - 1), permits) as number) as numbers,
+                    lateral (select case number when 0 then '' else '%5$s' || number end as suffix) as suffixes) as permit
+                left join lateral (
+                  select owner = asked.owner or next_ticket <> 0 or others_wait <> 0 as needs_rules,
+                    owner = asked.owner or lease_until + case when next_ticket <> 0 or others_wait <> 0 then %6$s else 0 end <= %4$s as is_available
+                  from %1$s where id = permit.id limit 1) as held on true
+                where held.is_available is not false limit 1) as found),
+            taken as (
+              insert into %1$s as held %2$s select distinct on (id) %3$s from chosen where not needs_rules and (select %7$s) is not null order by id
+              on conflict (id) do update set owner = excluded.owner, ticket = excluded.ticket, thread = excluded.thread,
+                lease_until = excluded.lease_until, token_base = greatest(held.token_base + 1, excluded.token_base)
+              where held.lease_until <= excluded.token_base and held.next_ticket = 0 and held.others_wait = 0
+              returning id, owner, token_base)
+            select search, number, coalesce(token_base, 0), needs_rules from chosen left join taken using (id, owner)""";
+
+    /** The lock wait timeout, which matches MariaDB's default. PostgreSQL would otherwise wait indefinitely. */
+    private static final int LOCK_WAIT_SECONDS = 50;
+
+    @Override
+    public String now() {
+        return "cast(extract(epoch from clock_timestamp()) * 1000000 as bigint)";
+    }
+
+    @Override
+    public @Nullable String characterSet(JdbcOperations jdbc, String table) {
+        return jdbc.queryForObject("select current_setting('server_encoding')", String.class);
+    }
+
+    @Override
+    public Map<String, String> loginTimeouts() {
+        return Map.of("socketTimeout", "10");
+    }
+
+    @Override
+    public void limitLockWait(JdbcTemplate jdbc) {
+        jdbc.setQueryTimeout(LOCK_WAIT_SECONDS);
+    }
+
+    @Override
+    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
+        List<LeaseRow> taken = claims.size() == 1 ? takeIfUncontended(jdbc, rules, claims.get(0)) : List.of();
+        return taken.isEmpty() ? takeAll(jdbc, rules, claims) : taken;
+    }
+
+    /**
+     * The fast path for a single caller when the lock is free and has no waiters. PostgreSQL prepares this statement
+     * much faster than the batch statement.
+     */
+    private List<LeaseRow> takeIfUncontended(JdbcOperations jdbc, TakeRules rules, Claim claim) {
+        String upsert = "insert into " + rules.table() + " as held " + rules.columns() + " select "
+                + rules.row("?, ?, ?, ?, ?, ?", now(), "?")
+                + " where " + GRANT_SETTINGS
+                + " is not null on conflict (id) do update set owner = excluded.owner, ticket = excluded.ticket, thread = excluded.thread,"
+                + " lease_until = excluded.lease_until, token_base = greatest(held.token_base + 1, excluded.token_base), next_owner = '', next_ticket = 0"
+                + " where held.owner = '' and held.lease_until <= excluded.token_base and held.next_owner in ('', excluded.owner)"
+                + " returning token_base, others_wait";
+        return jdbc.query(
+                upsert,
+                (row, number) -> new LeaseRow(
+                        claim.id(), claim.owner(), claim.thread(), row.getLong(1), claim.lease(), "", row.getInt(2)),
+                claim.values());
+    }
+
+    private List<LeaseRow> takeAll(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
+        Sql upsert = new Sql(
+                "insert into " + rules.table() + " as held " + rules.columns() + " select "
+                        + rules.row("id, lock_name, lock_key, owner, ticket, thread", now(), "lease")
+                        + " from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as bigint[]), cast(? as text[]),"
+                        + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
+                        + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + UPSERT_ASSIGNMENTS
+                        + " returning " + LeaseRow.columns(now()),
+                toTextArray(claims, Claim::id),
+                toTextArray(claims, Claim::name),
+                toTextArray(claims, Claim::key),
+                toTextArray(claims, Claim::owner),
+                claims.stream().mapToLong(Claim::ticket).toArray(),
+                toTextArray(claims, Claim::thread),
+                claims.stream().mapToLong(Claim::lease).toArray());
+        return jdbc.query(upsert.text(), LeaseRow::mapRow, upsert.values());
+    }
+
+    /**
+     * The statement computes permit ids the same way as {@link TableFormat}, and stops at the first available permit.
+     */
+    @Override
+    public List<FoundPermit> searchPermits(JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
+        List<Claim> claims = searches.stream().map(PermitClaim::claim).toList();
+        HexFormat hex = HexFormat.of();
+        Sql search = new Sql(
+                PERMIT_SEARCH_SQL.formatted(
+                        rules.table(),
+                        rules.columns(),
+                        rules.row("id, lock_name, lock_key || suffix, owner, ticket, thread", now(), "lease"),
+                        now(),
+                        Permit.SEPARATOR,
+                        LeaseRow.RESERVATION_MICROS,
+                        GRANT_SETTINGS),
+                toTextArray(searches, PermitClaim::idPrefix),
+                toTextArray(
+                        searches,
+                        permitClaim ->
+                                hex.formatHex(permitClaim.first().lock().key().getBytes(StandardCharsets.UTF_8))),
+                toTextArray(claims, Claim::name),
+                toTextArray(claims, Claim::key),
+                toTextArray(claims, Claim::owner),
+                claims.stream().mapToLong(Claim::ticket).toArray(),
+                toTextArray(claims, Claim::thread),
+                claims.stream().mapToLong(Claim::lease).toArray(),
+                searches.stream()
+                        .mapToInt(permitClaim -> permitClaim.first().number())
+                        .toArray(),
+                searches.stream()
+                        .mapToInt(permitClaim -> permitClaim.first().limit())
+                        .toArray());
+        return query(
+                jdbc,
+                search,
+                (row, index) -> new FoundPermit(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
+    }
+
+    private static <T> String[] toTextArray(List<T> items, Function<T, String> text) {
+        return items.stream().map(text).toArray(String[]::new);
+    }
+
+    @Override
+    public Sql in(String column, List<String> textValues) {
+        return new Sql(column + " = any(cast(? as text[]))", (Object) textValues.toArray(String[]::new));
+    }
+
+    /** Sends the settings before the statement, in the same round trip and transaction. */
+    @Override
+    public int update(JdbcOperations jdbc, Sql sql, Commit commit) {
+        String settings = "select " + LOCK_TIMEOUT + USE_INDEX + commitSetting(commit);
+        return Objects.requireNonNull(jdbc.execute(settings + "; " + sql.text(), (PreparedStatement statement) -> {
+            new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
+            statement.execute();
+            statement.getMoreResults();
+            return statement.getUpdateCount();
+        }));
+    }
+
+    private static String commitSetting(Commit commit) {
+        return commit == Commit.DURABLE ? ", " + SYNCHRONOUS_COMMIT : ASYNCHRONOUS_COMMIT;
+    }
+
+    /**
+     * Replans the query each time for the current table size. With {@code prepareThreshold=-1}, the driver cannot send
+     * settings before a query.
+     */
+    @Override
+    public <T> List<T> query(JdbcOperations jdbc, Sql sql, RowMapper<T> mapper) {
+        return jdbc.query(
+                sql.text(),
+                statement -> {
+                    forceReplanning(statement);
+                    new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
+                },
+                mapper);
+    }
+
+    public static void forceReplanning(PreparedStatement statement) throws SQLException {
+        if (HAS_DRIVER && statement.isWrapperFor(PGStatement.class)) {
+            statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+        }
+    }
+
+    @Override
+    public Sql statementTime() {
+        return new Sql("(select " + now() + ")");
+    }
+
+    @Override
+    public boolean canPipeline(JdbcOperations jdbc) {
+        return HAS_DRIVER
+                && Boolean.TRUE.equals(
+                        jdbc.execute((Connection connection) -> connection.isWrapperFor(PGConnection.class)
+                                && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0));
+    }
+
+    /**
+     * Includes an idle timeout for transactions, because a paused process must not keep holding the lock on a topic or
+     * a listener.
+     */
+    @Override
+    public List<String> settingStatements(Commit commit) {
+        return List.of("select " + LOCK_TIMEOUT + USE_INDEX
+                + ", set_config('jit', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)"
+                + commitSetting(commit));
+    }
+
+    @Override
+    public List<String> beginStatements(Commit commit) {
+        return Stream.concat(beginBulkStatements().stream(), settingStatements(commit).stream())
+                .toList();
+    }
+
+    @Override
+    public List<String> beginBulkStatements() {
+        return List.of("begin isolation level read committed");
+    }
+
+    @Override
+    public Sql assignPositionsSql(String log, String cursors, String headId, Sql firstIds) {
+        return new Sql("with next as (select cast(array(")
+                .add(firstIds)
+                .add(
+                        ") as text[]) as ids), numbered as (update " + log
+                                + " set log_position = (select log_position from " + cursors + " where id = ?)"
+                                + " + array_position((select ids from next), cast(id as text)) where id = any(cast((select ids from next) as text[])) returning 1)"
+                                + " update " + cursors
+                                + " set log_position = log_position + (select count(*) from numbered)"
+                                + " where id = ? and exists (select from numbered) returning (select count(*) from numbered)",
+                        headId,
+                        headId);
+    }
+
+    @Override
+    public Sql insertRows(List<List<Object>> rows) {
+        List<Integer> columns = IntStream.range(0, rows.get(0).size()).boxed().toList();
+        return new Sql("select * from unnest(")
+                .addEach(
+                        columns,
+                        ", ",
+                        column -> new Sql(
+                                rows.get(0).get(column) instanceof Long ? "cast(? as bigint[])" : "cast(? as text[])",
+                                (Object)
+                                        toTextArray(rows, row -> row.get(column).toString())))
+                .add(")");
+    }
+
+    @Override
+    public Sql unionForEach(List<String> textValues, UnaryOperator<Sql> query) {
+        return new Sql("select found.* from unnest(cast(? as text[])) as asked(value) cross join lateral (", (Object)
+                        textValues.toArray(String[]::new))
+                .add(query.apply(new Sql("asked.value")))
+                .add(") as found");
+    }
+
+    /** The limit prevents the planner from scanning the whole table for a hash join. */
+    @Override
+    public Sql indexedJoin(String table, String alias, Sql condition) {
+        return new Sql("cross join lateral (select * from " + table + " " + alias + " where ")
+                .add(condition)
+                .add(" limit 1) " + alias);
+    }
+
+    @Override
+    public int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
+        return query(jdbc, new Sql("").add(sql).add(" returning 1"), (row, index) -> index)
+                .size();
+    }
+
+    /** Ignores conflicts, because a failed statement would abort the transaction. */
+    @Override
+    public String ignoreDuplicateClause() {
+        return " on conflict do nothing";
+    }
+
+    @Override
+    public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        return jdbc.update(
+                        mark.insertSql(" as mark", "?") + raiseOnConflict(mark),
+                        mark.values().toArray())
+                == 1;
+    }
+
+    private static String raiseOnConflict(HighWaterMarkUpdate mark) {
+        return " on conflict (id) do update set %1$s = excluded.%1$s%3$s where mark.%1$s %2$s excluded.%1$s"
+                .formatted(mark.column(), mark.operator(), mark.usedAtAssignment("mark.", "excluded.used_at"));
+    }
+
+    @Override
+    public String serverIdentityQuery() {
+        return "select cast(extract(epoch from pg_postmaster_start_time()) as text)";
+    }
+
+    @Override
+    public String qualify(JdbcOperations jdbc, String table) {
+        return jdbc.queryForObject(
+                        "select cast(cast(relnamespace as regnamespace) as text) from pg_class where oid = cast(cast(? as text) as regclass)",
+                        String.class,
+                        table)
+                + "." + table;
+    }
+
+    @Override
+    public boolean reachesTable(JdbcOperations jdbc, String table, String catalog) {
+        return !jdbc.queryForList(
+                        "select 1 from information_schema.tables where table_catalog = ? and lower(quote_ident(table_schema) || '.' || table_name) = lower(?)",
+                        catalog,
+                        table)
+                .isEmpty();
+    }
+
+    /**
+     * Commits without a flush: if a crash loses a token, its commit is refused. Only a row that an open transaction has
+     * inserted cannot be skipped, so the wait for it is short.
+     */
+    @Override
+    public List<String> raiseHighWaterMarks(JdbcOperations jdbc, List<HighWaterMarkUpdate> marks) {
+        HighWaterMarkUpdate first = marks.get(0);
+        String columns = String.join(", ", first.columns());
+        String sameRow = "select from " + first.table() + " stored where stored.id = asked.id";
+        Sql upsert = new Sql("insert into " + first.table() + " as mark (" + columns + ") select * from (")
+                .add(insertRows(marks.stream().map(HighWaterMarkUpdate::values).toList()))
+                .add(") as asked(" + columns + ") where exists (" + sameRow + " for update skip locked) or not exists ("
+                        + sameRow + " offset 0)" + raiseOnConflict(first) + " returning id");
+        String settings = "select set_config('lock_timeout', '50ms', true)" + USE_INDEX + ASYNCHRONOUS_COMMIT;
+        return Objects.requireNonNull(jdbc.execute(settings + "; " + upsert.text(), (PreparedStatement statement) -> {
+            new ArgumentPreparedStatementSetter(upsert.values()).setValues(statement);
+            statement.execute();
+            statement.getMoreResults();
+            try (ResultSet rows = statement.getResultSet()) {
+                return new RowMapperResultSetExtractor<>((row, index) -> row.getString(1)).extractData(rows);
+            }
+        }));
+    }
+
+    /** Above {@code READ COMMITTED} it does not wait, because the statement takes the snapshot before the wait. */
+    @Override
+    public boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
+        long key = HexFormat.fromHexDigitsToLong(digest, 0, 16);
+        String lock = "select case when current_setting('transaction_isolation') like 'read%'"
+                + " then cast(pg_advisory_xact_lock(?) as text) = '' else pg_try_advisory_xact_lock(?) end";
+        if (!Boolean.TRUE.equals(jdbc.queryForObject(lock, Boolean.class, key, key))) {
+            throw new CannotAcquireLockException(
+                    "The transaction of an earlier holder of a fenced lock has not ended. Repeat this transaction.");
+        }
+        return true;
+    }
+}

@@ -1,0 +1,143 @@
+package io.coordination.jdbc.internal.dialect;
+
+import java.sql.SQLException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Classifies the errors of PostgreSQL, MariaDB, MySQL and H2. */
+public final class SqlErrors {
+
+    /** The SQL states for PostgreSQL's {@code lock_timeout}, PostgreSQL's query timeout and H2's lock timeout. */
+    private static final Set<String> LOCK_TIMEOUT_STATES = Set.of("55P03", "57014", "HYT00");
+
+    /**
+     * The MariaDB and MySQL error code for a lock wait timeout. The MySQL driver reports it with the SQL state of a
+     * deadlock.
+     */
+    private static final int LOCK_WAIT_TIMEOUT = 1205;
+
+    /** The MariaDB and MySQL error code for a deadlock, which has the SQL state of a serialization failure. */
+    private static final int DEADLOCK = 1213;
+
+    /** MariaDB's error code for a conflict under {@code innodb_snapshot_isolation}. */
+    private static final int RECORD_CHANGED = 1020;
+
+    /**
+     * The SQL states for a missing table. The first is PostgreSQL's, and the second is used by the other databases. H2
+     * uses the third if a table with a similar name exists, and the fourth if the database is empty.
+     */
+    private static final Set<String> MISSING_TABLE_STATES = Set.of("42P01", "42S02", "42S03", "42S04");
+
+    /**
+     * The SQL states for a missing column. The first is PostgreSQL's, and the second is used by the other databases.
+     */
+    private static final Set<String> MISSING_COLUMN_STATES = Set.of("42703", "42S22");
+
+    private static final String ACCESS_DENIED_IN_POSTGRES = "42501";
+
+    /**
+     * The MariaDB and MySQL error codes for denied access to a database, a table and a column, followed by the H2 code.
+     */
+    private static final Set<Integer> ACCESS_DENIED_CODES = Set.of(1044, 1142, 1143, 90096);
+
+    private static final String TOO_MANY_CONNECTIONS_IN_POSTGRES = "53300";
+
+    /** The MariaDB and MySQL error codes for the server-wide connection limit and the two per-user limits. */
+    private static final Set<Integer> TOO_MANY_CONNECTIONS_CODES = Set.of(1040, 1203, 1226);
+
+    private SqlErrors() {}
+
+    /** Whether the database is running, but rejects the credentials or has reached its connection limit. */
+    public static boolean isLoginRefused(Exception failure) {
+        return sqlState(failure).startsWith("28")
+                || sqlState(failure).equals(TOO_MANY_CONNECTIONS_IN_POSTGRES)
+                || TOO_MANY_CONNECTIONS_CODES.contains(errorCode(failure));
+    }
+
+    /**
+     * Whether the failure was caused by a row, its values or a missing table, so that a new connection would not help.
+     */
+    public static boolean isStatementError(Exception failure) {
+        String sqlState = sqlState(failure);
+        return isLockConflict(failure)
+                || sqlState.startsWith("22")
+                || sqlState.startsWith("23")
+                || (sqlState.startsWith("42") && !isAccessDenied(failure));
+    }
+
+    /**
+     * Whether the error is a response from the database, which means that the statement has ended. Otherwise the
+     * statement may still be running.
+     */
+    public static boolean isServerResponse(Exception failure) {
+        return isStatementError(failure)
+                || sqlState(failure).startsWith("25")
+                || sqlState(failure).startsWith("P0");
+    }
+
+    /** Whether a table is missing or the user has no permission to use it. */
+    public static boolean isTableUnusable(Exception failure) {
+        return isAccessDenied(failure) || sqlState(failure).startsWith("42");
+    }
+
+    public static boolean isMissingTable(Exception failure) {
+        return MISSING_TABLE_STATES.contains(sqlState(failure));
+    }
+
+    public static boolean isMissingColumn(Exception failure) {
+        return MISSING_COLUMN_STATES.contains(sqlState(failure));
+    }
+
+    /** Whether a row could not be written because it is newer than the transaction's snapshot. */
+    public static boolean isSnapshotConflict(Exception failure) {
+        return errorCode(failure) == RECORD_CHANGED
+                || sqlState(failure).equals("40001") && errorCode(failure) != DEADLOCK && !isLockTimeout(failure);
+    }
+
+    public static boolean isDivisionByZero(Exception failure) {
+        return sqlState(failure).equals("22012");
+    }
+
+    public static boolean isAccessDenied(Exception failure) {
+        return sqlState(failure).equals(ACCESS_DENIED_IN_POSTGRES) || ACCESS_DENIED_CODES.contains(errorCode(failure));
+    }
+
+    /** Whether the failure is a deadlock, a serialization failure or a concurrent insert of the same row. */
+    public static boolean isRetryable(Exception failure) {
+        return !isLockTimeout(failure)
+                && (wasRolledBack(failure) || sqlState(failure).startsWith("23"));
+    }
+
+    /** Whether the database wrote nothing because of a conflict with other transactions. */
+    public static boolean isLockConflict(Exception failure) {
+        return wasRolledBack(failure) || isLockTimeout(failure);
+    }
+
+    /**
+     * Matches SQL state class 40 (transaction rollback), except 40003, which means that the outcome of the statement is
+     * unknown.
+     */
+    private static boolean wasRolledBack(Exception failure) {
+        return sqlState(failure).startsWith("40") && !sqlState(failure).equals("40003");
+    }
+
+    private static boolean isLockTimeout(Exception failure) {
+        return LOCK_TIMEOUT_STATES.contains(sqlState(failure)) || errorCode(failure) == LOCK_WAIT_TIMEOUT;
+    }
+
+    private static String sqlState(Exception failure) {
+        SQLException sqlCause = sqlCause(failure);
+        return sqlCause == null ? "" : String.valueOf(sqlCause.getSQLState());
+    }
+
+    private static int errorCode(Exception failure) {
+        SQLException sqlCause = sqlCause(failure);
+        return sqlCause == null ? 0 : sqlCause.getErrorCode();
+    }
+
+    public static @Nullable SQLException sqlCause(@Nullable Throwable failure) {
+        return failure == null || failure instanceof SQLException
+                ? (SQLException) failure
+                : sqlCause(failure.getCause());
+    }
+}

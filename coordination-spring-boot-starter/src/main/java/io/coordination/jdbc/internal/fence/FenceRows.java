@@ -1,0 +1,190 @@
+package io.coordination.jdbc.internal.fence;
+
+import io.coordination.jdbc.DedicatedConnections;
+import io.coordination.jdbc.FenceTable;
+import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.lock.Lease;
+import io.coordination.lock.StaleTokenException;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * The rows of fenced locks in the table of the {@link JdbcFencingGuard}. A row has the highest token of its resource.
+ * Its column {@code used_at} rises with each use, which shows a transaction that its snapshot is too old, and when the
+ * row can be deleted. That value comes from the instance's clock, on which no safety depends.
+ *
+ * @param table qualified with its schema, so that it is found if a tenant changes the connection's schema
+ * @param url the URL of a connection to its database, which may have other URLs too
+ * @param catalog the catalog of that connection
+ * @param hasUsedAt false if the table has not been updated since release 0.3
+ */
+record FenceRows(String table, String url, String catalog, TableFormat format, boolean hasUsedAt) {
+
+    private static final Duration RETENTION = Duration.ofDays(1);
+    private static final int SWEEP_BATCH_SIZE = 1_000;
+
+    private record Version(long token, long usedAt) {}
+
+    static FenceRows read(JdbcTemplate jdbc, FenceTable table) {
+        boolean hasUsedAt = TableFormat.hasColumn(jdbc, table.name(), HighWaterMarkUpdate.USED_AT);
+        TableFormat format = TableFormat.of(jdbc, table.name(), table.application());
+        String qualified =
+                table.name().contains(".") ? table.name() : format.dialect().qualify(jdbc, table.name());
+        return new FenceRows(
+                qualified,
+                String.valueOf(jdbc.execute(DedicatedConnections::urlOf)),
+                String.valueOf(jdbc.execute(Connection::getCatalog)),
+                format,
+                hasUsedAt);
+    }
+
+    String id(Lease lease) {
+        return format.id(FenceTable.key(lease.resource()));
+    }
+
+    HighWaterMarkUpdate toUpdate(Lease lease) {
+        HighWaterMarkUpdate update = format.toUpdate(
+                table,
+                FenceTable.KEY_COLUMNS,
+                FenceTable.key(lease.resource()),
+                "token",
+                lease.token().value(),
+                "<=");
+        return hasUsedAt ? update.withUsedAt(System.currentTimeMillis()) : update;
+    }
+
+    /** Stores the tokens outside any transaction, and returns the leases for which that succeeded. */
+    Set<Lease> raise(JdbcTemplate jdbc, List<Lease> leases) {
+        // One row for each id, in the same order on all instances
+        Map<String, Lease> latest = new TreeMap<>();
+        List<String> ids = leases.stream().map(this::id).toList();
+        IntStream.range(0, ids.size())
+                .forEach(i -> latest.merge(
+                        ids.get(i),
+                        leases.get(i),
+                        (one, other) -> one.token().compareTo(other.token()) > 0 ? one : other));
+        Set<String> stored = new HashSet<>(format.dialect()
+                .raiseHighWaterMarks(
+                        jdbc, latest.values().stream().map(this::toUpdate).toList()));
+        Set<Lease> raised = new HashSet<>();
+        for (int i = 0; i < ids.size(); i++) {
+            Lease winner = latest.get(ids.get(i));
+            if (stored.contains(ids.get(i))
+                    && winner != null
+                    && winner.token().equals(leases.get(i).token())) {
+                raised.add(leases.get(i));
+            }
+        }
+        return raised;
+    }
+
+    /**
+     * Returns a statement that changes one row for each lease whose token is still stored. A missing or lower token
+     * fails too, so neither a sweep nor a crash of the database can let a commit pass.
+     */
+    Sql confirmation(List<Lease> leases) {
+        return new Sql("update " + table + " set token = token where ")
+                .addEach(
+                        leases,
+                        " or ",
+                        lease -> new Sql(
+                                "id = ? and token = ?", id(lease), lease.token().value()));
+    }
+
+    /** Stores the token in the caller's transaction, and so locks the row. */
+    void lock(JdbcTemplate jdbc, Lease lease, HighWaterMarkUpdate update) {
+        try {
+            if (!format.dialect().raiseHighWaterMark(jdbc, update)) {
+                throw new StaleTokenException(lease.resource(), lease.token());
+            }
+        } catch (DataAccessException failure) {
+            throw SqlErrors.isSnapshotConflict(failure) ? staleSnapshot(lease, failure) : failure;
+        }
+    }
+
+    /**
+     * Like {@link #lock}, but only if the row is still as the transaction's snapshot shows it. MariaDB and MySQL would
+     * otherwise update the latest version without an error.
+     */
+    void lockIfUnchanged(JdbcTemplate jdbc, Lease lease, HighWaterMarkUpdate update) {
+        try {
+            Version seen = readVersion(jdbc, update, "");
+            if (seen != null && seen.token() > lease.token().value()) {
+                throw new StaleTokenException(lease.resource(), lease.token());
+            }
+            boolean isUnchanged = seen == null
+                    ? jdbc.update(update.insertSql("", "?"), update.values().toArray()) == 1
+                    : replace(jdbc, update, seen) || seen.equals(readVersion(jdbc, update, " for update"));
+            if (!isUnchanged) {
+                throw staleSnapshot(lease, null);
+            }
+        } catch (DataAccessException failure) {
+            throw failure instanceof DuplicateKeyException || SqlErrors.isSnapshotConflict(failure)
+                    ? staleSnapshot(lease, failure)
+                    : failure;
+        }
+    }
+
+    private @Nullable Version readVersion(JdbcTemplate jdbc, HighWaterMarkUpdate update, String lockClause) {
+        List<Version> rows = jdbc.query(
+                "select token, " + usedAt() + " from " + table + " where id = ?" + lockClause,
+                (row, index) -> new Version(row.getLong(1), row.getLong(2)),
+                update.id());
+        return rows.isEmpty() ? null : rows.get(0);
+    }
+
+    private boolean replace(JdbcTemplate jdbc, HighWaterMarkUpdate update, Version seen) {
+        Sql sql = new Sql("update " + table + " set token = ?", update.number());
+        if (hasUsedAt) {
+            sql.add(", used_at = ?", Math.max(seen.usedAt() + 1, System.currentTimeMillis()));
+        }
+        sql.add(" where id = ? and token = ? and " + usedAt() + " = ?", update.id(), seen.token(), seen.usedAt());
+        return jdbc.update(sql.text(), sql.values()) == 1;
+    }
+
+    private String usedAt() {
+        return hasUsedAt ? "coalesce(used_at, 0)" : "0";
+    }
+
+    private static ConcurrencyFailureException staleSnapshot(Lease lease, @Nullable Throwable cause) {
+        return new ConcurrencyFailureException(
+                "Another holder of the lock " + lease.resource()
+                        + " has used it since this transaction took its snapshot,"
+                        + " so the transaction would work with old data. Repeat the transaction. To avoid this, acquire"
+                        + " the lock before the transaction begins, or use READ_COMMITTED.",
+                cause);
+    }
+
+    /** Deletes a batch of unused rows, and returns whether more may remain. Rows that only the guard uses stay. */
+    boolean sweep(JdbcTemplate jdbc) {
+        if (!hasUsedAt) {
+            return false;
+        }
+        long limit = System.currentTimeMillis() - RETENTION.toMillis();
+        List<String> ids = jdbc.queryForList(
+                "select id from " + table + " where used_at < ? limit " + SWEEP_BATCH_SIZE, String.class, limit);
+        if (!ids.isEmpty()) {
+            Dialect dialect = format.dialect();
+            Sql delete = new Sql(dialect.deleteByIdPrefix(table) + " where used_at < ? and ", limit)
+                    .add(dialect.in("id", ids));
+            dialect.update(jdbc, delete, Dialect.Commit.MAY_BE_LOST);
+        }
+        return ids.size() == SWEEP_BATCH_SIZE;
+    }
+}

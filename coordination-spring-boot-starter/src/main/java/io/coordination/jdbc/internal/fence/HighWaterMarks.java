@@ -1,0 +1,209 @@
+package io.coordination.jdbc.internal.fence;
+
+import io.coordination.TransactionAbortedException;
+import io.coordination.jdbc.NetworkTimeout;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableLocation;
+import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * A table that stores one number per key and never lowers it. Numbers are raised in the transaction of the calling
+ * thread. Thread-safe.
+ */
+public final class HighWaterMarks {
+
+    /**
+     * The layout of the table, and the phrases used in its error messages.
+     *
+     * @param application the application that owns the rows; empty to share them
+     * @param keys the key columns
+     * @param number the column that holds the number
+     * @param comparison {@code <} or {@code <=}: how a stored number must compare with a number that replaces it
+     * @param advice the remedy to report if no transaction is active
+     */
+    public record Layout(
+            FeatureTables table,
+            String application,
+            List<String> keys,
+            String number,
+            String comparison,
+            String featureName,
+            String advice) {}
+
+    private final CallersTransaction transaction;
+    private final Layout layout;
+    private final TableLocation location;
+    private volatile boolean hasTriedToLocate;
+    private volatile @Nullable TableFormat format;
+
+    private HighWaterMarks(DataSource dataSource, Layout layout) {
+        this.transaction = new CallersTransaction(dataSource, layout.table());
+        this.layout = layout;
+        this.location = new TableLocation(
+                new AutoCommitRunner(dataSource, NetworkTimeout.DEFAULT_TIMEOUT, layout.table()), table());
+    }
+
+    public static List<HighWaterMarks> forDataSources(Collection<DataSource> dataSources, Layout layout) {
+        return dataSources.stream()
+                .map(dataSource -> new HighWaterMarks(dataSource, layout))
+                .toList();
+    }
+
+    /**
+     * Returns the first candidate whose data source has a transaction on the calling thread, or any candidate if there
+     * is no such transaction.
+     */
+    public static HighWaterMarks forCurrentTransaction(Collection<HighWaterMarks> candidates) {
+        return candidates.stream()
+                .filter(HighWaterMarks::isInTransaction)
+                .findFirst()
+                .orElseGet(() -> candidates.iterator().next());
+    }
+
+    public boolean isStoredIn(DataSource dataSource) {
+        return transaction.uses(dataSource);
+    }
+
+    public boolean isInTransaction() {
+        return transaction.isActive();
+    }
+
+    /** Runs statements in the transaction of the calling thread. */
+    public <T> T run(Function<JdbcTemplate, T> statements) {
+        return transaction.runInside(statements);
+    }
+
+    /** Runs statements in auto-commit mode. */
+    public <T> T runOutsideTransaction(Function<JdbcTemplate, T> statements) {
+        return transaction.runOutside(statements);
+    }
+
+    public String table() {
+        return layout.table().name();
+    }
+
+    /** Finds the table for {@link #raiseInSharedSchema} while the caller holds no connection yet. */
+    public void locate() {
+        if (!hasTriedToLocate) {
+            try {
+                location.prepare();
+            } catch (DataAccessException | IllegalStateException failure) {
+                // Raising a number tries again and reports the failure, if its transaction uses this data source
+            }
+            hasTriedToLocate = true;
+        }
+    }
+
+    /**
+     * Like {@link #raise}, but ignores a tenant's schema. Only a tenant with a database of its own has a table of its
+     * own.
+     */
+    public @Nullable HighWaterMarkUpdate raiseInSharedSchema(List<String> key, long number, String errorPrefix) {
+        return raise(
+                jdbc -> location.isReachedBy(jdbc) ? location.qualify(table()) : table(), key, number, errorPrefix);
+    }
+
+    /**
+     * Stores a number if the comparison with the stored number allows it, and then watches the transaction.
+     *
+     * @param errorPrefix the start of any exception message
+     * @return the stored update, or null if the number was refused
+     * @throws IllegalStateException if the calling thread has no transaction on this data source, or the table is
+     *     missing
+     */
+    public @Nullable HighWaterMarkUpdate raise(List<String> key, long number, String errorPrefix) {
+        return raise(jdbc -> table(), key, number, errorPrefix);
+    }
+
+    private @Nullable HighWaterMarkUpdate raise(
+            Function<JdbcTemplate, String> tableName, List<String> key, long number, String errorPrefix) {
+        ThreadTransaction open = transaction.find();
+        if (open == null) {
+            String reason = ThreadTransaction.open() != null
+                    ? "the active transaction does not use the " + layout.featureName() + "'s data source"
+                    : "no transaction is active";
+            throw new IllegalStateException(errorPrefix + ": " + reason + ". " + layout.advice());
+        }
+        try {
+            String table = run(tableName);
+            HighWaterMarkUpdate update = run(jdbc -> format(jdbc, table)
+                    .toUpdate(table, layout.keys(), key, layout.number(), number, layout.comparison()));
+            if (!run(jdbc -> format(jdbc).dialect().raiseHighWaterMark(jdbc, update))) {
+                return null;
+            }
+            open.watch();
+            return update;
+        } catch (DataAccessException e) {
+            throw layout.table().translateFailure(e, errorPrefix + ": ");
+        }
+    }
+
+    /** See {@link CallersTransaction#watchRowLock}. */
+    public void watchRowLock(HighWaterMarkUpdate update, Supplier<RuntimeException> failure) {
+        transaction.watchRowLock(update, failure);
+    }
+
+    /**
+     * Makes the commit fail unless the number is still stored, where that takes no round trip. This notices a rollback
+     * that the application itself has sent, after which PostgreSQL reports an intact transaction.
+     */
+    public void confirmWithCommit(HighWaterMarkUpdate update) {
+        Sql confirmation = new Sql(
+                "update %1$s set %2$s = %2$s where id = ? and %2$s >= ?".formatted(update.table(), layout.number()),
+                update.id(),
+                update.number());
+        transaction.require().beforeCommit(() -> {
+            boolean unused = transaction.requireWithCommit(
+                    confirmation, CallersTransaction.Planning.CACHED, 1, () -> new TransactionAbortedException(""));
+        });
+    }
+
+    /** Fails if the database has rolled back the number, unless the commit would notice that anyway. */
+    public void requireStillStored(HighWaterMarkUpdate update) {
+        if (!transaction.require().noticesRollbacks()
+                && !run(jdbc -> update.readStoredNumber(jdbc, "")).contains(update.number())) {
+            throw new TransactionAbortedException("");
+        }
+    }
+
+    /** Like {@link #raise}, but in a new transaction that waits at most {@code timeout} for other transactions. */
+    public void raiseInNewTransaction(List<String> key, long number, String errorPrefix, Duration timeout) {
+        TransactionTemplate template =
+                new TransactionTemplate(new DataSourceTransactionManager(transaction.dataSource()));
+        template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        template.setTimeout((int) timeout.toSeconds());
+        template.executeWithoutResult(status -> {
+            HighWaterMarkUpdate unused = raise(key, number, errorPrefix);
+        });
+    }
+
+    public TableFormat format(JdbcTemplate jdbc) {
+        return format(jdbc, table());
+    }
+
+    private TableFormat format(JdbcTemplate jdbc, String table) {
+        TableFormat tableFormat = format;
+        if (tableFormat == null) {
+            tableFormat = TableFormat.of(jdbc, table, layout.application());
+            format = tableFormat;
+        }
+        return tableFormat;
+    }
+}

@@ -1,0 +1,313 @@
+package io.coordination.jdbc.internal.fence;
+
+import io.coordination.jdbc.DedicatedConnections;
+import io.coordination.jdbc.FenceTable;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.GenericDialect;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.FenceStore;
+import io.coordination.jdbc.internal.transaction.IsolationLevels;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionConnection;
+import io.coordination.lock.Lease;
+import io.coordination.lock.StaleTokenException;
+import io.coordination.runtime.Workers;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Fences transactions in the application's database with {@link FenceRows}. A transaction that may run in another
+ * database, such as that of a tenant, takes {@link AdvisoryLocks}. If it reaches the table, it also locks the rows,
+ * because other instances may know the same database by another URL, or use it without a router.
+ *
+ * <p>Locking a row costs the transaction a round trip. On PostgreSQL under {@code READ COMMITTED}, the tokens are
+ * instead stored in a batch before the transaction begins, and confirmed in the round trip of its commit.
+ */
+public final class JdbcFenceStore implements FenceStore {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int BATCH_SIZE = 200;
+
+    /** With more, the one statement that confirms them would be slower than locking each. */
+    private static final int MAX_RAISED_LEASES = 100;
+
+    /** @param rows null if the database is not supported, or is the default of a router and has no table */
+    private record Database(@Nullable FenceRows rows, boolean raisesAhead) {}
+
+    /** The connections to the application's database, or to the default database of its router. */
+    private record Home(
+            DedicatedConnections connections,
+            AutoCommitRunner runner,
+            CallersTransaction statements,
+            boolean isRouted) {}
+
+    private final FenceTable table;
+    private final FeatureTables tables;
+
+    private final @Nullable Home home;
+    private final RequestBatcher<List<Lease>, List<Lease>> raises;
+
+    /** Reads on a worker, because the calling thread may have chosen a tenant. */
+    private final RequestBatcher<Home, Database> databaseReads;
+
+    private volatile @Nullable Database database;
+
+    /** By physical connection, because tenants may share a URL but not their privileges. */
+    private final Map<Connection, Boolean> reachesTable = Collections.synchronizedMap(new WeakHashMap<>());
+
+    public JdbcFenceStore(@Nullable DataSource dataSource, FenceTable table) {
+        this.table = table;
+        this.tables = new FeatureTables(table.name(), FenceTable.DEFAULT_NAME);
+
+        DataSource target = KnownDataSources.defaultTarget(dataSource);
+        if (dataSource == null || target == null) {
+            home = null;
+        } else {
+            DedicatedConnections connections = DedicatedConnections.forFences(target, table);
+            home = new Home(
+                    connections,
+                    new AutoCommitRunner(connections, TIMEOUT, tables),
+                    new CallersTransaction(dataSource, tables),
+                    KnownDataSources.isRouted(dataSource));
+        }
+        Executor workers = Workers.onDemand("coordination-fences");
+        raises = new RequestBatcher<>(workers, BATCH_SIZE, this::raiseAll);
+        databaseReads = new RequestBatcher<>(workers, Integer.MAX_VALUE, batch -> {
+            Database found = readDatabase(batch.get(0));
+            return request -> found;
+        });
+    }
+
+    private Database database(Home known) {
+        Database found = database;
+        try {
+            return found == null ? databaseReads.send(known) : found;
+        } catch (DataAccessException failure) {
+            if (known.isRouted() && SqlErrors.isTableUnusable(failure)) {
+                Database withoutTable = new Database(null, false);
+                database = withoutTable;
+                return withoutTable;
+            }
+            throw tables.translateFailure(failure, "A fenced lock needs the table of the fencing guard, but ");
+        }
+    }
+
+    private Database readDatabase(Home known) {
+        Database found = database;
+        if (found != null) {
+            return found;
+        }
+        found = known.runner().run(jdbc -> {
+            if (Dialect.of(jdbc) instanceof GenericDialect) {
+                return new Database(null, false);
+            }
+            FenceRows rows = FenceRows.read(jdbc, table);
+            if (!rows.hasUsedAt()) {
+                log.warn(
+                        "The table {} lacks the column used_at, so the rows of fenced locks are never deleted. Run the"
+                                + " starter's scripts for release 0.4, then restart this instance.",
+                        table.name());
+            }
+            // Callers may hold all connections of the pool while they wait, so a batch needs connections of its own
+            return new Database(
+                    rows,
+                    !known.isRouted()
+                            && rows.format().dialect().canPipeline(jdbc)
+                            && Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
+                                    known.connections().isUsable())));
+        });
+        database = found;
+        return found;
+    }
+
+    @Override
+    public boolean prepare() {
+        try {
+            return home == null || database(home).rows() != null || home.isRouted();
+        } catch (DataAccessException unavailable) {
+            log.debug("The database of fenced locks does not respond yet", unavailable);
+            return true;
+        }
+    }
+
+    @Override
+    public List<Lease> raise(List<Lease> leases) {
+        Database known = database;
+        return known != null && known.raisesAhead() && leases.size() <= MAX_RAISED_LEASES
+                ? raises.send(leases)
+                : List.of();
+    }
+
+    /** Does not fail, because the batcher would then repeat parts of the batch while their callers wait. */
+    private Function<List<Lease>, List<Lease>> raiseAll(List<List<Lease>> requests) {
+        List<Lease> leases = requests.stream().flatMap(List::stream).toList();
+        try {
+            Set<Lease> raised =
+                    runOutside((rows, jdbc) -> rows.raise(jdbc, leases)).orElse(Set.of());
+            return request -> request.stream().filter(raised::contains).toList();
+        } catch (DataAccessException failure) {
+            log.debug("Could not store fencing tokens ahead of their transactions", failure);
+            return request -> List.of();
+        }
+    }
+
+    private <T> Optional<T> runOutside(BiFunction<FenceRows, JdbcTemplate, T> statements) {
+        Database known = database;
+        FenceRows rows = known == null ? null : known.rows();
+        return home == null || rows == null
+                ? Optional.empty()
+                : Optional.of(home.runner().run(jdbc -> statements.apply(rows, jdbc)));
+    }
+
+    @Override
+    public boolean checkAtCommit(ThreadTransaction transaction, List<Lease> raised) {
+        FenceRows rows = transaction.connection() == null ? null : findRows(transaction);
+        if (home == null || rows == null || !isKnownDatabase(home, rows)) {
+            return false;
+        }
+        CallersTransaction statements = home.statements();
+        // With a snapshot, the confirmation would conflict with that of an inner transaction
+        int isolation = statements.runInside(jdbc ->
+                jdbc.execute((Connection connection) -> IsolationLevels.of(statements.dataSource(), connection)));
+        if (isolation >= Connection.TRANSACTION_REPEATABLE_READ) {
+            return false;
+        }
+        transaction.watch();
+        transaction.beforeCommit(() -> {
+            Sql confirmation = rows.confirmation(raised);
+            Lease first = raised.get(0);
+            Supplier<RuntimeException> failure = () -> new StaleTokenException(first.resource(), first.token());
+            if (!statements.requireWithCommit(confirmation, CallersTransaction.Planning.CACHED, raised.size(), failure)
+                    && statements.runInside(jdbc -> jdbc.update(confirmation.text(), confirmation.values()))
+                            != raised.size()) {
+                throw failure.get();
+            }
+        });
+        return true;
+    }
+
+    /** Returns the table if the transaction uses the application's data source, and otherwise null. */
+    private @Nullable FenceRows findRows(ThreadTransaction transaction) {
+        Home known = home;
+        if (known == null || known.statements().find() != transaction) {
+            return null;
+        }
+        if (database == null) {
+            // Callers that wait for this lock may hold all connections of the pool
+            known.statements()
+                    .runInside(jdbc -> jdbc.execute((Connection borrowed) -> {
+                        known.connections().verifyAgainst(borrowed);
+                        return borrowed;
+                    }));
+        }
+        return database(known).rows();
+    }
+
+    private static boolean isKnownDatabase(Home known, FenceRows rows) {
+        return !known.isRouted()
+                && rows.url().equals(known.statements().runInside(jdbc -> jdbc.execute(DedicatedConnections::urlOf)));
+    }
+
+    @Override
+    public Protection lock(ThreadTransaction transaction, List<Lease> leases) {
+        TransactionConnection connection = transaction.connection();
+        if (connection != null) {
+            AdvisoryLocks.warnIfRoutedLazily(connection);
+        }
+        FenceRows rows = findRows(transaction);
+        if (home != null && rows != null && isKnownDatabase(home, rows)) {
+            return lockRows(home.statements(), rows, leases, mayHaveSnapshot(home.statements()));
+        }
+        DataSource dataSource = connection == null ? null : connection.dataSource();
+        if (connection == null || dataSource == null) {
+            boolean writesToDatabase = transaction.flushesInCommit()
+                    || home != null && home.statements().find() == transaction;
+            return writesToDatabase ? Protection.UNSUPPORTED : Protection.NO_DATABASE;
+        }
+        CallersTransaction statements = new CallersTransaction(dataSource, tables);
+        boolean mayHaveSnapshot = mayHaveSnapshot(statements);
+        boolean isLocked = AdvisoryLocks.lock(transaction, connection, statements, table.application(), leases);
+        if (rows != null && reachesTable(connection.physical(), statements, rows)) {
+            return lockRows(statements, rows, leases, mayHaveSnapshot);
+        }
+        if (!isLocked) {
+            return Protection.UNSUPPORTED;
+        }
+        return mayHaveSnapshot ? Protection.SNAPSHOT_UNKNOWN : Protection.CURRENT;
+    }
+
+    private boolean reachesTable(Connection physical, CallersTransaction statements, FenceRows rows) {
+        Boolean reaches = reachesTable.get(physical);
+        if (reaches == null) {
+            reaches = statements.runInside(jdbc -> {
+                Dialect dialect = Dialect.of(jdbc);
+                return dialect.equals(rows.format().dialect())
+                        && dialect.reachesTable(jdbc, rows.table(), rows.catalog());
+            });
+            reachesTable.put(physical, reaches);
+        }
+        return reaches;
+    }
+
+    private static Protection lockRows(
+            CallersTransaction statements, FenceRows rows, List<Lease> leases, boolean mayHaveSnapshot) {
+        for (Lease lease : leases) {
+            HighWaterMarkUpdate update = rows.toUpdate(lease);
+            statements.runInside(jdbc -> {
+                if (mayHaveSnapshot) {
+                    rows.lockIfUnchanged(jdbc, lease, update);
+                } else {
+                    rows.lock(jdbc, lease, update);
+                }
+                return update;
+            });
+            statements.watchRowLock(update, () -> new StaleTokenException(lease.resource(), lease.token()));
+        }
+        return Protection.CURRENT;
+    }
+
+    /** Under {@code SERIALIZABLE}, MariaDB and MySQL have no snapshot, and the others report a conflict themselves. */
+    private static boolean mayHaveSnapshot(CallersTransaction statements) {
+        return statements.runInside(jdbc -> jdbc.execute(
+                (Connection connection) -> IsolationLevels.ofExistingSnapshot(statements.dataSource(), connection)
+                        == Connection.TRANSACTION_REPEATABLE_READ));
+    }
+
+    @Override
+    public void sweep() {
+        while (runOutside(FenceRows::sweep).orElse(false)) {
+            log.debug("Deleted a batch of unused rows of fenced locks");
+        }
+    }
+
+    @Override
+    public void close() {
+        if (home != null) {
+            home.connections().close();
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.coordination.jdbc.internal.journal;
+
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionOutcome;
+import io.coordination.journal.End;
+import io.coordination.journal.Journal;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The calling thread's transaction, as seen by the journal. */
+public final class JournalTransaction implements Journal.Transaction {
+
+    private final ThreadTransaction transaction;
+    private final CallersTransaction statements;
+    private final JournalInserts inserts;
+    private final boolean isOnDataSource;
+    private final Predicate<JdbcTemplate> reachesJournal;
+    private final TransactionOutcome outcome;
+
+    private JournalTransaction(
+            ThreadTransaction transaction,
+            boolean isOnDataSource,
+            CallersTransaction statements,
+            JournalInserts inserts,
+            Predicate<JdbcTemplate> reachesJournal) {
+        this.transaction = transaction;
+        this.isOnDataSource = isOnDataSource;
+        this.reachesJournal = reachesJournal;
+        this.statements = statements;
+        this.inserts = inserts;
+        this.outcome = TransactionOutcome.track(transaction);
+    }
+
+    /** Returns the current thread's transaction, or null if none is open. */
+    public static @Nullable JournalTransaction current(
+            CallersTransaction statements, JournalInserts inserts, Predicate<JdbcTemplate> reachesJournal) {
+        ThreadTransaction innermost = ThreadTransaction.open();
+        if (innermost == null) {
+            return null;
+        }
+        ThreadTransaction writable = innermost.isReadOnly() ? null : statements.find();
+        return new JournalTransaction(
+                writable == null ? innermost : writable, writable != null, statements, inserts, reachesJournal);
+    }
+
+    /** The transaction may run on a tenant's database, where other instances would not find the end record. */
+    @Override
+    public boolean canWrite() {
+        return isOnDataSource && statements.runInside(reachesJournal::test);
+    }
+
+    @Override
+    public boolean end(End end) {
+        transaction.watch();
+        return statements.runInside(jdbc -> inserts.insertEndInTransaction(jdbc, end));
+    }
+
+    @Override
+    public boolean endWithCommit(End end, Consumer<Commit> onSent) {
+        transaction.watch();
+        return statements.sendWithCommit(inserts.buildEndInsert(end), CallersTransaction.Planning.CACHED, commit -> {
+            Commit result = Commit.UNANSWERED;
+            try {
+                commit.run();
+                result = Commit.CONFIRMED;
+            } catch (DataAccessException failure) {
+                result = SqlErrors.isServerResponse(failure) ? Commit.REFUSED : Commit.UNANSWERED;
+                throw failure;
+            } finally {
+                onSent.accept(result);
+            }
+        });
+    }
+
+    @Override
+    public void beforeCommit(Runnable check) {
+        transaction.beforeCommit(check);
+    }
+
+    @Override
+    public boolean isCompleting() {
+        return transaction.isCompleting();
+    }
+
+    @Override
+    public boolean isCommitted() {
+        return outcome.isConfirmed();
+    }
+
+    @Override
+    public boolean isRolledBackToSavepoint() {
+        return outcome.isRolledBackToSavepoint();
+    }
+
+    @Override
+    public boolean isOpenOnCallingThread() {
+        return transaction.isOpenOnCallingThread();
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return transaction == (isOnDataSource ? statements.find() : ThreadTransaction.open());
+    }
+}

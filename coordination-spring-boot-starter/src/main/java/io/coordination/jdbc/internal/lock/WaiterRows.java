@@ -1,0 +1,88 @@
+package io.coordination.jdbc.internal.lock;
+
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.sql.Claim;
+import io.coordination.jdbc.internal.sql.LeaseRow;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.lock.Ticket;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/**
+ * Stores the queues of locks that more than one instance is waiting for. Each waiting {@link Ticket} has a row in the
+ * lock table, so that applications need no schema migration. The row has a zero-length lease and an id that cannot
+ * collide with the id of a lock. A queue only determines which waiter is woken on release; the lock's own row
+ * determines the holder.
+ */
+record WaiterRows(LockRows rows) {
+
+    private static final int LOCK_ID_DIGITS = 30;
+    private static final int TICKET_DIGITS = 32;
+
+    /** A ticket that is waiting for the lock with the given id. */
+    record Waiter(String lock, Ticket ticket) {
+
+        /** Returns the row id. The prefix is followed by a 5, which sorts between 0 and 9 in every collation. */
+        String id() {
+            return prefix(lock)
+                    + 5
+                    + TableFormat.digest(List.of(ticket.toString())).substring(0, TICKET_DIGITS);
+        }
+    }
+
+    void add(JdbcOperations jdbc, List<Waiter> waiters) {
+        List<Claim> claims = waiters.stream()
+                .map(waiter -> new Claim(
+                        waiter.id(),
+                        "coordination-waiter",
+                        waiter.lock(),
+                        rows.encode(waiter.ticket()),
+                        waiter.ticket().micros(),
+                        "",
+                        0))
+                .toList();
+        rows.tryAcquire(jdbc, claims);
+    }
+
+    void remove(JdbcOperations jdbc, List<Waiter> waiters) {
+        rows.delete(jdbc, waiters.stream().map(Waiter::id).toList());
+    }
+
+    /** Returns the waiting tickets for each of the given locks. */
+    Function<String, List<String>> readQueues(JdbcOperations jdbc, List<String> lockIds) {
+        Map<String, List<String>> byPrefix = read(jdbc, lockIds).stream()
+                .collect(Collectors.groupingBy(
+                        row -> row.id().substring(0, LOCK_ID_DIGITS + 1),
+                        Collectors.mapping(LeaseRow::owner, Collectors.toList())));
+        return lock -> byPrefix.getOrDefault(prefix(lock), List.of());
+    }
+
+    void clear(JdbcOperations jdbc, List<String> lockIds) {
+        List<String> ids = read(jdbc, lockIds).stream().map(LeaseRow::id).toList();
+        if (!ids.isEmpty()) {
+            rows.delete(jdbc, ids);
+        }
+    }
+
+    private Collection<LeaseRow> read(JdbcOperations jdbc, List<String> lockIds) {
+        return lockIds.isEmpty()
+                ? List.of()
+                : rows.read(
+                                jdbc,
+                                new Sql("")
+                                        .addEach(
+                                                lockIds,
+                                                " or ",
+                                                lock -> new Sql(
+                                                        "id between ? and ?", prefix(lock) + 0, prefix(lock) + 9)))
+                        .values();
+    }
+
+    private static String prefix(String lock) {
+        return "w" + lock.substring(0, LOCK_ID_DIGITS);
+    }
+}

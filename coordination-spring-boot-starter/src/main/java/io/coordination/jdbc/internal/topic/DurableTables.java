@@ -1,0 +1,277 @@
+package io.coordination.jdbc.internal.topic;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.durable.Cursor;
+import io.coordination.durable.Cursor.Kind;
+import io.coordination.durable.ListenerName;
+import io.coordination.durable.LogEntry;
+import io.coordination.durable.LogEntry.Redelivery;
+import io.coordination.jdbc.JdbcOutbox;
+import io.coordination.jdbc.OutboxTable;
+import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.Statements;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableLocation;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.work.internal.Headers;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * The names, ids and connections of the tables for durable topics. Ids are digests that include the application and the
+ * cluster. As a result, each index starts with a different column, and the query planner cannot choose the wrong index.
+ */
+public final class DurableTables {
+
+    /** The prefix of a redelivery's id in the log. It is followed by the id of the dead letter. */
+    static final String REDELIVERY_PREFIX = "again:";
+
+    static final String LOG_COLUMNS = "id, topic_id, log_position, committed_at, sender, message_number, payload";
+    static final String CURSOR_COLUMNS = "id, scope_id, kind, topic, listener, node, log_position, seen_at";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration BULK_TIMEOUT = Duration.ofMinutes(10);
+
+    public final String log;
+    public final String cursor;
+    public final String delivery;
+    public final String key;
+    public final String deadLetter;
+    public final String scope;
+    public final HeadersColumn headers;
+    final TableLocation location;
+
+    private final FeatureTables featureTables;
+    private final AutoCommitRunner shortRunner;
+    private final AutoCommitRunner bulkRunner;
+
+    /** @param connections the data source for short statements */
+    public DurableTables(OutboxTable outbox, String cluster, DataSource applicationDataSource, DataSource connections) {
+        log = outbox.name() + "_log";
+        cursor = outbox.name() + "_cursor";
+        delivery = outbox.name() + "_delivery";
+        key = outbox.name() + "_key";
+        deadLetter = outbox.name() + "_dead_letter";
+        scope = scopeOf(outbox, cluster);
+        featureTables = FeatureTables.of(outbox);
+        shortRunner = new AutoCommitRunner(connections, TIMEOUT, featureTables);
+        bulkRunner = new AutoCommitRunner(applicationDataSource, BULK_TIMEOUT, featureTables);
+        headers = new HeadersColumn(shortRunner, List.of(log, deadLetter));
+        location = new TableLocation(shortRunner, log);
+    }
+
+    /** Returns the columns that {@link #mapLogEntry} reads, of the log with the alias {@code l}. */
+    String entryColumns() {
+        return "l.log_position, l.sender, l.message_number, l.payload, l.id, l.listener, l.node, " + headers.select();
+    }
+
+    /** Finds out about the column of headers first, because that takes a connection of its own. */
+    private <T> T run(AutoCommitRunner runner, Purpose purpose, Function<JdbcTemplate, T> statements) {
+        boolean unused = headers.exists();
+        return runner.run(purpose, statements);
+    }
+
+    public static String scopeOf(OutboxTable outbox, String cluster) {
+        return TableFormat.digest(List.of(outbox.application(), cluster)).substring(0, 32);
+    }
+
+    String id(String... parts) {
+        return TableFormat.digest(
+                        Stream.concat(Stream.of(scope), Stream.of(parts)).toList())
+                .substring(0, 32);
+    }
+
+    /**
+     * Returns the id of the topic, which is also the id of its head (the cursor row that holds the topic's latest
+     * position).
+     */
+    String topicId(String topic) {
+        return id(topic);
+    }
+
+    String startId(String topic) {
+        return id(topic, "", "");
+    }
+
+    /**
+     * Returns the id of a listener's cursor on one instance. An empty node id yields the id of the listener across all
+     * instances.
+     */
+    String id(ListenerName listener, String node) {
+        return id(listener.topic(), listener.name(), node);
+    }
+
+    String id(Cursor cursorKey) {
+        return cursorKey.kind() == Kind.HEAD
+                ? topicId(cursorKey.topic())
+                : id(cursorKey.topic(), cursorKey.listener(), cursorKey.node());
+    }
+
+    /**
+     * Returns the reason why the tables are unusable and the remedy, or empty if they are usable. Throws if the
+     * database is unavailable.
+     */
+    public Optional<String> findProblem() {
+        try {
+            boolean unused = shortRunner.run(jdbc -> {
+                Dialect.of(jdbc).requireLockSupport(jdbc);
+                Stream.of(log, cursor, delivery, key, deadLetter)
+                        .forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0 limit 1"));
+                return true;
+            });
+            location.prepare();
+            headers.refresh();
+            return Optional.empty();
+        } catch (IllegalStateException unsupported) {
+            return Optional.of(String.valueOf(unsupported.getMessage()));
+        } catch (DataAccessException failure) {
+            if (SqlErrors.isTableUnusable(failure)) {
+                return Optional.of(String.valueOf(
+                        featureTables.translateFailure(failure, "").getMessage()));
+            }
+            throw failure;
+        }
+    }
+
+    /** Runs statements in a transaction, which may be retried after a deadlock. */
+    <T> T inTransaction(Commit commit, Function<Statements, T> body) {
+        return inTransaction(Purpose.OTHER, commit, body);
+    }
+
+    <T> T inTransaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
+        return run(
+                shortRunner,
+                purpose,
+                jdbc -> Statements.runInTransaction(jdbc, dialect -> dialect.beginStatements(commit), body));
+    }
+
+    /** Runs a transaction that may change millions of rows. */
+    <T> T runInBulkTransaction(Function<Statements, T> body) {
+        return run(
+                bulkRunner,
+                Purpose.OTHER,
+                jdbc -> Statements.runInTransaction(jdbc, Dialect::beginBulkStatements, body));
+    }
+
+    /** Runs statements that do not need a shared transaction. */
+    <T> T runWithoutTransaction(Function<Statements, T> body) {
+        return run(
+                shortRunner, Purpose.OTHER, jdbc -> Statements.runWithoutTransaction(jdbc, Commit.MAY_BE_LOST, body));
+    }
+
+    /** Reads the position of a cursor, and locks its row. */
+    List<Long> lockCursor(Statements statements, String id) {
+        return statements.query(
+                new Sql("select log_position from " + cursor + " where id = ? for update", id), DurableTables::mapLong);
+    }
+
+    /**
+     * Runs statements while holding the lock on the head or start row of a topic. Creates both rows if they are
+     * missing.
+     */
+    <T> T runWithTopicLock(
+            String topic,
+            String id,
+            Function<Function<Statements, Optional<T>>, Optional<T>> inTransaction,
+            Function<Statements, T> body) {
+        // Lock first: on MariaDB and MySQL, an earlier read would hide the writes of the previous lock holder
+        Function<Statements, Optional<T>> lockAndRun = statements -> {
+            List<Long> row = lockCursor(statements, id);
+            statements.send();
+            return row.isEmpty() ? Optional.empty() : Optional.of(body.apply(statements));
+        };
+        return inTransaction
+                .apply(lockAndRun)
+                .or(() -> {
+                    createTopic(topic);
+                    return inTransaction.apply(lockAndRun);
+                })
+                .orElseThrow();
+    }
+
+    /** If two instances create a topic concurrently, one fails and finds the topic on its next attempt. */
+    private void createTopic(String topic) {
+        boolean unused = inTransaction(Commit.DURABLE, statements -> {
+            if (statements
+                    .queryNow(
+                            new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)),
+                            DurableTables::mapLong)
+                    .isEmpty()) {
+                for (Kind kind : List.of(Kind.HEAD, Kind.START)) {
+                    statements.execute(new Sql(
+                            "insert into " + cursor + " (" + CURSOR_COLUMNS + ") values (?, ?, ?, ?, '', '', 0, "
+                                    + statements.dialect.now() + ")" + statements.dialect.ignoreDuplicateClause(),
+                            kind == Kind.HEAD ? topicId(topic) : startId(topic),
+                            scope,
+                            kind.name(),
+                            topic));
+                }
+            }
+            return true;
+        });
+    }
+
+    /**
+     * Returns a statement that adds an entry to the log, without assigning it a position.
+     *
+     * @param table the name of the log on the statement's connection
+     */
+    Sql appendSql(Dialect dialect, String table, String id, String topic, LogEntry entry) {
+        Redelivery redelivery = entry.redelivery();
+        Sql values = new Sql("?, ?, 0, ", id, topicId(topic))
+                .add(dialect.statementTime())
+                .add(
+                        ", ?, ?, ?",
+                        entry.id().sender().toString(),
+                        entry.id().number(),
+                        JdbcOutbox.encode(entry.payload()));
+        return redelivery == null
+                ? headers.insert(table, LOG_COLUMNS, values, entry.headers())
+                : headers.insert(
+                        table,
+                        LOG_COLUMNS + ", listener, node",
+                        values.add(", ?, ?", redelivery.listener(), redelivery.node()),
+                        entry.headers());
+    }
+
+    /** Returns a statement that deletes rows by id. */
+    public static Sql deleteSql(Dialect dialect, String table, List<String> ids) {
+        return new Sql(dialect.deleteByIdPrefix(table) + " where ").add(dialect.in("id", ids));
+    }
+
+    static long mapLong(ResultSet row, int index) throws SQLException {
+        return row.getLong(1);
+    }
+
+    public static String mapString(ResultSet row, int index) throws SQLException {
+        return row.getString(1);
+    }
+
+    /** Reads {@link #entryColumns}. */
+    static LogEntry mapLogEntry(ResultSet row, int index) throws SQLException {
+        String listener = row.getString(6);
+        return new LogEntry(
+                row.getLong(1),
+                new MessageId(ProcessId.parse(row.getString(2)), row.getLong(3)),
+                JdbcOutbox.decode(row.getString(4)),
+                listener == null
+                        ? null
+                        : new Redelivery(
+                                row.getString(5).substring(REDELIVERY_PREFIX.length()), listener, row.getString(7)),
+                Headers.fromBase64(row.getString(8)));
+    }
+}

@@ -1,0 +1,158 @@
+package io.coordination.jdbc.internal.topic;
+
+import io.coordination.TransactionAbortedException;
+import io.coordination.causal.Inbox;
+import io.coordination.durable.Deliveries;
+import io.coordination.durable.KeyTransaction;
+import io.coordination.durable.ListenerName;
+import io.coordination.jdbc.NetworkTimeout;
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.ListenerTransaction;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** A table-backed store for the deliveries of listeners that run once per application. */
+public final class JdbcDeliveries implements Deliveries {
+
+    private static final Duration COMMIT_ALLOWANCE = Duration.ofSeconds(30);
+
+    private final DurableTables tables;
+    private final CallersTransaction transaction;
+    private final Supplier<PlatformTransactionManager> transactionManager;
+
+    /** Signals that another instance has deleted the delivery, and that the transaction is rolled back. */
+    private static final class AlreadyHandledException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    public JdbcDeliveries(
+            DurableTables tables,
+            CallersTransaction transaction,
+            Supplier<PlatformTransactionManager> transactionManager) {
+        this.tables = tables;
+        this.transaction = transaction;
+        this.transactionManager = transactionManager;
+    }
+
+    @Override
+    public String toStorageKey(ListenerName listener, String key) {
+        return tables.id(listener.topic(), listener.name(), "", key);
+    }
+
+    /** A database crash may lose this transaction, unless a listener has committed a later transaction. */
+    @Override
+    public <T> T runExclusively(ListenerName listener, Function<KeyTransaction, T> action) {
+        return tables.inTransaction(
+                Commit.MAY_BE_LOST, statements -> action.apply(new JdbcKeyTransaction(tables, statements, listener)));
+    }
+
+    /** Deletes the delivery last, so that an instance that is paused in its listener does not block other instances. */
+    @Override
+    public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
+            throws Exception {
+        Sql delete = delete(tables.location.qualify(tables.delivery), tables.id(listener, ""), position);
+        try {
+            return ListenerTransaction.of(call)
+                    .execute(
+                            transactionManager.get(),
+                            TransactionDefinition.PROPAGATION_REQUIRED,
+                            call,
+                            (status, callListener) -> {
+                                requireTransaction(listener).watch();
+                                applyNetworkTimeout(timeout.plus(COMMIT_ALLOWANCE));
+                                callListener.run();
+                                requireReached(listener);
+                                boolean isOurs = transaction.requireWithCommit(
+                                                delete,
+                                                CallersTransaction.Planning.EACH_TIME,
+                                                1,
+                                                AlreadyHandledException::new)
+                                        || transaction.runInside(jdbc ->
+                                                        Dialect.of(jdbc).updateInCallersTransaction(jdbc, delete))
+                                                == 1;
+                                if (!isOurs) {
+                                    status.setRollbackOnly();
+                                }
+                                return isOurs;
+                            });
+        } catch (AlreadyHandledException rolledBack) {
+            return false;
+        } catch (TransactionAbortedException aborted) {
+            throw new IllegalStateException(
+                    "The message counts as not handled by \"" + listener.name() + "\". " + aborted.getMessage(),
+                    aborted);
+        }
+    }
+
+    /**
+     * Sets a network timeout on the transaction's connection until the transaction completes, unless the connection
+     * already has one.
+     */
+    private void applyNetworkTimeout(Duration timeout) {
+        Object unused = new JdbcTemplate(transaction.dataSource(), true).execute((Connection connection) -> {
+            int original = NetworkTimeout.setTimeout(connection, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+            if (original != 0) {
+                return NetworkTimeout.setTimeout(connection, original);
+            }
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    NetworkTimeout.restore(connection, original);
+                }
+            });
+            return original;
+        });
+    }
+
+    /** In another database, the delivery would seem to be handled by another instance, and return forever. */
+    private void requireReached(ListenerName listener) {
+        if (!transaction.runInside(tables.location::isReachedBy)) {
+            throw new IllegalStateException("The transaction of the listener \"" + listener.name()
+                    + "\" cannot record its message: " + tables.location.describeUnreached());
+        }
+    }
+
+    private ThreadTransaction requireTransaction(ListenerName listener) {
+        ThreadTransaction open = transaction.find();
+        if (open == null) {
+            throw new IllegalStateException("The listener \"" + listener.name()
+                    + "\" cannot run once for the application: the transaction manager does not begin"
+                    + " transactions on the outbox's data source."
+                    + " Make the transaction manager of that data source the primary one.");
+        }
+        return open;
+    }
+
+    static Sql delete(String table, String listenerId, long position) {
+        return new Sql("delete from " + table + " where listener_id = ? and log_position = ?", listenerId, position);
+    }
+
+    @Override
+    public void clear(ListenerName listener, long upTo) {
+        String listenerId = tables.id(listener, "");
+        List<Long> unused = tables.runInBulkTransaction(statements -> {
+            List<Long> cursor = tables.lockCursor(statements, listenerId);
+            statements.execute(new Sql(
+                    "delete from " + tables.delivery + " where listener_id = ? and log_position <= ?",
+                    listenerId,
+                    upTo));
+            statements.execute(new Sql(
+                    "delete from " + tables.key + " where listener_id = ? and not exists (select 1 from "
+                            + tables.delivery + " d where d.key_id = " + tables.key + ".id)",
+                    listenerId));
+            return cursor;
+        });
+    }
+}

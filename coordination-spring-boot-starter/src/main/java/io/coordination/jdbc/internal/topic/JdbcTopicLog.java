@@ -1,0 +1,203 @@
+package io.coordination.jdbc.internal.topic;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.Outbox;
+import io.coordination.channel.Body;
+import io.coordination.durable.LogEntry;
+import io.coordination.durable.TopicLog;
+import io.coordination.durable.TopicLog.AddedMessage;
+import io.coordination.jdbc.JdbcOutbox;
+import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.Statements;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.work.internal.Headers;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Stores the log of durable topics in a table. A row has position 0 until it is sequenced, that is, until it is
+ * assigned its position in the log. Sequencing locks the row that stores the topic's last position.
+ */
+public final class JdbcTopicLog implements TopicLog {
+
+    private final DurableTables tables;
+    private final JdbcOutbox outbox;
+    private final ForeignMessages foreignMessages;
+
+    public JdbcTopicLog(DurableTables tables, JdbcOutbox outbox) {
+        this.tables = tables;
+        this.outbox = outbox;
+        this.foreignMessages = new ForeignMessages(tables, outbox);
+    }
+
+    @Override
+    public AddedMessage add(ProcessId owner, String topic, Body payload, Runnable onCommit) {
+        return add(owner, topic, payload, Headers.NONE, onCommit);
+    }
+
+    @Override
+    public AddedMessage add(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
+        boolean inTransaction = outbox.requireWritable(topic);
+        long number = outbox.nextTimestamp();
+        Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload, headers);
+        MessageId id = new MessageId(owner, number);
+        boolean unused = outbox.translateErrors(() -> {
+            Function<Statements, Boolean> write = prepareWrite(row, new LogEntry(0, id, payload, null, headers));
+            return inTransaction
+                    ? outbox.transaction.runInside(jdbc -> {
+                        outbox.requireReached(jdbc, topic);
+                        Statements statements = new Statements(jdbc);
+                        boolean written = write.apply(statements);
+                        statements.send();
+                        return written;
+                    })
+                    : outbox.transaction.runOutside(jdbc -> {
+                        outbox.requireReached(jdbc, topic);
+                        return Statements.runInTransaction(jdbc, dialect -> List.of("begin"), write);
+                    });
+        });
+
+        if (inTransaction) {
+            CommitTimestamps.of(tables, outbox.transaction).add(row.key(), topic, onCommit);
+        } else {
+            onCommit.run();
+        }
+        return new AddedMessage(row, id);
+    }
+
+    /** Looks up the tables before the caller's connection is taken, because that may need another one. */
+    private Function<Statements, Boolean> prepareWrite(Outbox.Row row, LogEntry entry) {
+        Sql insert = outbox.insertStatement(row, entry.id().number());
+        String log = tables.location.qualify(tables.log);
+        boolean unused = tables.headers.exists();
+        return statements -> {
+            Sql append = tables.appendSql(statements.dialect, log, row.key(), row.topic(), entry);
+            statements.execute(insert);
+            statements.execute(append);
+            return true;
+        };
+    }
+
+    @Override
+    public void announce(ProcessId writer) {
+        foreignMessages.registerWriter(writer);
+    }
+
+    @Override
+    public boolean accept(String topic, ProcessId sender, MessageId id, Body payload) {
+        return accept(topic, sender, id, payload, Headers.NONE);
+    }
+
+    @Override
+    public boolean accept(String topic, ProcessId sender, MessageId id, Body payload, Headers headers) {
+        return foreignMessages.accept(topic, sender, new LogEntry(0, id, payload, null, headers));
+    }
+
+    @Override
+    public void adopt(ProcessId owner, Set<String> onlyLogged) {
+        foreignMessages.adopt(owner, onlyLogged);
+    }
+
+    /**
+     * Uses the connection that is reserved for lease renewals, because no message is delivered until it is sequenced.
+     */
+    @Override
+    public int assignPositions(String topic, int maximum) {
+        String topicId = tables.topicId(topic);
+        Sql selectUnsequencedIds = new Sql(
+                "select id from " + tables.log + " where topic_id = ? and log_position = 0"
+                        + " order by topic_id, log_position, committed_at, message_number limit ?",
+                topicId,
+                maximum);
+        List<Long> count = tables.inTransaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
+            List<Long> head = tables.lockCursor(statements, topicId);
+            Sql singleStatement =
+                    statements.dialect.assignPositionsSql(tables.log, tables.cursor, topicId, selectUnsequencedIds);
+            if (singleStatement != null) {
+                return statements.query(singleStatement, DurableTables::mapLong);
+            }
+            List<String> ids = statements.queryNow(selectUnsequencedIds, DurableTables::mapString);
+            return ids.isEmpty() || head.isEmpty()
+                    ? List.of()
+                    : List.of(assignPositions(statements, topicId, head.get(0), ids));
+        });
+        return count.isEmpty() ? 0 : Math.toIntExact(count.get(0));
+    }
+
+    private long assignPositions(Statements statements, String topicId, long head, List<String> ids) {
+        Dialect dialect = statements.dialect;
+        statements.execute(
+                new Sql("update " + dialect.tableReferenceById(tables.log) + " set log_position = ? + ", head)
+                        .add(dialect.positionIn("id", ids))
+                        .add(" where ")
+                        .add(dialect.in("id", ids)));
+        statements.execute(
+                new Sql("update " + tables.cursor + " set log_position = ? where id = ?", head + ids.size(), topicId));
+        return ids.size();
+    }
+
+    @Override
+    public List<LogEntry> read(String topic, long after, int maximum) {
+        return tables.runWithoutTransaction(statements ->
+                statements.query(readSql(tables, topic, new Sql("?", after), maximum), DurableTables::mapLogEntry));
+    }
+
+    static Sql readSql(DurableTables tables, String topic, Sql after, int maximum) {
+        return new Sql(
+                        "select " + tables.entryColumns() + " from " + tables.log
+                                + " l where l.topic_id = ? and l.log_position > ",
+                        tables.topicId(topic))
+                .add(after)
+                .add(" order by l.topic_id, l.log_position limit ?", maximum);
+    }
+
+    @Override
+    public Map<String, Long> findPositions(List<String> keys) {
+        if (keys.isEmpty()) {
+            return Map.of();
+        }
+        List<Map.Entry<String, Long>> found = tables.runWithoutTransaction(statements -> statements.query(
+                new Sql("select id, log_position from " + tables.log + " where ")
+                        .add(statements.dialect.in("id", keys)),
+                (row, index) -> Map.entry(row.getString(1), row.getLong(2))));
+        return found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public OptionalLong findFirstPositionSince(String topic, long time) {
+        Sql sql = new Sql(
+                "select log_position from " + tables.log
+                        + " where topic_id = ? and log_position > 0 and committed_at >= ?"
+                        + " order by topic_id, log_position limit 1",
+                tables.topicId(topic),
+                time);
+        return tables.runWithoutTransaction(statements -> statements.query(sql, DurableTables::mapLong)).stream()
+                .mapToLong(Long::longValue)
+                .findFirst();
+    }
+
+    /** Deletes by id: on MariaDB and MySQL, a range delete would wait for an adjacent uncommitted row. */
+    @Override
+    public int delete(String topic, long upTo, int maximum) {
+        Sql selectIds = new Sql(
+                "select id from " + tables.log + " where topic_id = ? and log_position > 0 and log_position <= ?"
+                        + " order by topic_id, log_position limit ?",
+                tables.topicId(topic),
+                upTo,
+                maximum);
+        return tables.inTransaction(Commit.MAY_BE_LOST, statements -> {
+            List<String> ids = statements.queryNow(selectIds, DurableTables::mapString);
+            if (!ids.isEmpty()) {
+                statements.execute(DurableTables.deleteSql(statements.dialect, tables.log, ids));
+            }
+            return ids.size();
+        });
+    }
+}

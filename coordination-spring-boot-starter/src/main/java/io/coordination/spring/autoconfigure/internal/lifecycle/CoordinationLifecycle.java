@@ -1,0 +1,120 @@
+package io.coordination.spring.autoconfigure.internal.lifecycle;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+
+/**
+ * Starts and stops one coordination component with the application, in its {@link Phases phase}. Spring waits for the
+ * stop to complete, up to its timeout per shutdown phase. A context that is paused or stopped, but not closed, may be
+ * restarted.
+ */
+public final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
+
+    private final int phase;
+    private final ApplicationContext context;
+    private Runnable firstStartAction = () -> {};
+    private Runnable everyStartAction = () -> {};
+    private BooleanSupplier keepAliveCondition = () -> false;
+    private Supplier<? extends CompletionStage<?>> pauseAction = () -> CompletableFuture.completedFuture(null);
+    private Supplier<? extends CompletionStage<?>> closeAction = pauseAction;
+
+    private boolean hasStarted;
+    private @Nullable Thread keepAliveThread;
+    private volatile boolean running;
+    private volatile boolean closing;
+
+    public CoordinationLifecycle(int phase, ApplicationContext context) {
+        this.phase = phase;
+        this.context = context;
+    }
+
+    public CoordinationLifecycle onFirstStart(Runnable action) {
+        firstStartAction = action;
+        return this;
+    }
+
+    public CoordinationLifecycle onEveryStart(Runnable action) {
+        everyStartAction = action;
+        return this;
+    }
+
+    /**
+     * Sets whether this component keeps the JVM alive after {@code main} returns. All other coordination threads are
+     * daemon threads.
+     */
+    public CoordinationLifecycle keepAliveIf(BooleanSupplier condition) {
+        keepAliveCondition = condition;
+        return this;
+    }
+
+    public CoordinationLifecycle onPause(Supplier<? extends CompletionStage<?>> action) {
+        pauseAction = action;
+        return this;
+    }
+
+    public CoordinationLifecycle onClose(Supplier<? extends CompletionStage<?>> action) {
+        closeAction = action;
+        return this;
+    }
+
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        // Child contexts, such as the management context, propagate their events to this context
+        closing |= event.getApplicationContext().equals(context);
+    }
+
+    @Override
+    public void start() {
+        running = true;
+        if (!hasStarted) {
+            hasStarted = true;
+            firstStartAction.run();
+        }
+        everyStartAction.run();
+        if (keepAliveThread == null && keepAliveCondition.getAsBoolean()) {
+            keepAliveThread = new Thread(CoordinationLifecycle::sleepUntilInterrupted, "coordination-keep-alive");
+            keepAliveThread.setDaemon(false);
+            keepAliveThread.start();
+        }
+    }
+
+    private static void sleepUntilInterrupted() {
+        try {
+            Thread.sleep(Long.MAX_VALUE);
+        } catch (InterruptedException expected) {
+            // The application is closing or being paused
+        }
+    }
+
+    @Override
+    public void stop(Runnable callback) {
+        running = false;
+        if (keepAliveThread != null) {
+            keepAliveThread.interrupt();
+            keepAliveThread = null;
+        }
+        var unused = (closing ? closeAction : pauseAction).get().whenComplete((done, failure) -> callback.run());
+    }
+
+    @Override
+    public void stop() {
+        stop(() -> {});
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public int getPhase() {
+        return phase;
+    }
+}

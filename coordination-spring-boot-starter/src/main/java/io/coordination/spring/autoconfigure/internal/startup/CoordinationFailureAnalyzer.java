@@ -1,0 +1,60 @@
+package io.coordination.spring.autoconfigure.internal.startup;
+
+import io.coordination.CoordinationException;
+import io.coordination.channel.LinkException;
+import io.coordination.peer.DataDirectoryException;
+import io.coordination.spring.method.InvalidAnnotationException;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+
+/** Explains startup failures caused by the coordination starter. */
+public final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<CoordinationException> {
+
+    @Override
+    protected @Nullable FailureAnalysis analyze(Throwable failure, CoordinationException cause) {
+        if (cause instanceof LinkException) {
+            return new FailureAnalysis(
+                    String.valueOf(cause.getMessage()),
+                    "Fix the problem described above. With a database or Redis,"
+                            + " coordination.peers.enabled=false starts the application without links."
+                            + " It then shares locks, but no messages.",
+                    cause);
+        } else if (cause instanceof DataDirectoryException
+                || cause instanceof BootVersionCheck.UnsupportedBootException) {
+            return new FailureAnalysis(String.valueOf(cause.getMessage()), null, cause);
+        } else if (cause instanceof SeveralLeaseStoresException) {
+            return new FailureAnalysis(
+                    String.valueOf(cause.getMessage()),
+                    "Remove all but one of these beans, or mark the one to use with @Primary."
+                            + " Two stores would each grant the same lock.",
+                    cause);
+        } else if (cause instanceof InvalidAnnotationException) {
+            return new FailureAnalysis(
+                    String.valueOf(cause.getMessage()),
+                    "Change the annotations, or the settings under coordination, as described for each"
+                            + " problem. A method that Spring cannot intercept can acquire its lock or run its"
+                            + " operation programmatically: DistributedLockManager.run(...),"
+                            + " AtomicOperationExecutor.execute(...).",
+                    cause);
+        }
+        return null;
+    }
+
+    /** Thrown at startup when the application defines several lease stores and none of them is primary. */
+    public static final class SeveralLeaseStoresException extends CoordinationException {
+
+        private static final long serialVersionUID = 1L;
+
+        public SeveralLeaseStoresException(Collection<String> beans) {
+            super(
+                    "Locks need exactly one lease store, but the application defines " + beans.size() + ":"
+                            + beans.stream()
+                                    .map(bean -> System.lineSeparator() + "    - " + bean)
+                                    .collect(Collectors.joining()),
+                    null);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.coordination.spring.autoconfigure.internal.store;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Channel;
+import io.coordination.jdbc.PostgresWakeUps;
+import io.coordination.lock.Resource;
+import io.coordination.lock.SharedWakeUps;
+import io.coordination.lock.WakeUps;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Notifies waiters that a lock in the database is free. In order of preference, it uses the links between listed
+ * instances, PostgreSQL notifications, or the links between discovered instances.
+ *
+ * @param postgres the PostgreSQL notifications, or null if they are not used
+ * @param mayBePostgres whether the database is PostgreSQL, or did not respond at startup
+ */
+public record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres, boolean mayBePostgres)
+        implements WakeUps, AutoCloseable {
+
+    public static JdbcWakeUps of(
+            @Nullable Channel channel, DataSources dataSources, LockConnections connections, ProcessId self) {
+        // Check the database type even if there is a channel, because the check also rejects a DataSource that provides
+        // no connection at startup
+        boolean mayBePostgres = dataSources.mayBePostgres();
+        if (channel != null) {
+            return new JdbcWakeUps(SharedWakeUps.over(channel, self), null, mayBePostgres);
+        }
+        if (mayBePostgres && ClassUtils.isPresent("org.postgresql.PGConnection", JdbcWakeUps.class.getClassLoader())) {
+            PostgresWakeUps postgres = new PostgresWakeUps(
+                    connections.statements(), connections.dedicated(), self, DataSources.DATABASE_TIMEOUT);
+            return new JdbcWakeUps(postgres.wakeUps(), postgres, true);
+        }
+        return new JdbcWakeUps(SharedWakeUps.partial(self), null, mayBePostgres);
+    }
+
+    public void useDiscoveredLinks(Channel links) {
+        if (postgres == null) {
+            shared.useLinks(links);
+        } else {
+            postgres.fallBackTo(links);
+        }
+    }
+
+    @Override
+    public Subscription subscribe(Consumer<? super Resource> listener) {
+        return shared.subscribe(listener);
+    }
+
+    @Override
+    public void close() {
+        if (postgres != null) {
+            postgres.close();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.coordination.spring.method.internal.advice;
+
+import io.coordination.spring.method.internal.lock.BlockingCall;
+import io.coordination.spring.method.internal.lock.DeclaredLock;
+import io.coordination.spring.method.internal.lock.JobMethod;
+import io.coordination.spring.method.internal.lock.LeaderMethod;
+import io.coordination.spring.method.internal.lock.LockedMethod;
+import io.coordination.spring.method.internal.operation.BlockingOperation;
+import io.coordination.spring.method.internal.operation.OperationGraph;
+import io.coordination.spring.method.internal.operation.OperationMethod;
+import io.coordination.spring.method.internal.reactive.FluxOperation;
+import io.coordination.spring.method.internal.reactive.MonoOperation;
+import io.coordination.spring.method.internal.reactive.ReactiveCall;
+import io.coordination.spring.method.internal.reactive.ReactiveJob;
+import io.coordination.spring.method.internal.transaction.RunningTransaction;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parsed annotations of a method. A component is null if its annotation is missing or invalid.
+ *
+ * @param operation the operation, including the lock if there is one
+ * @param declaration the operation as other operations refer to it; present even if the annotation is invalid
+ */
+public record AnnotatedMethod(
+        @Nullable LockedMethod lock,
+        @Nullable OperationMethod operation,
+        @Nullable LeaderMethod leader,
+        @Nullable JobMethod job,
+        OperationGraph.@Nullable Declaration declaration) {
+
+    public List<DeclaredLock> declaredLocks() {
+        return lock == null ? List.of() : lock.declaredLocks();
+    }
+
+    boolean isFenced() {
+        return declaredLocks().stream().anyMatch(declared -> declared.options().fenced());
+    }
+
+    /** Chooses how to run calls, based on the annotations and the method's return type. */
+    MethodCall call(RunningTransaction transaction) {
+        MethodCall call = MethodCall.PROCEED;
+        if (operation != null) {
+            call = switch (operation.result()) {
+                case MONO -> new MonoOperation(operation);
+                case FLUX -> new FluxOperation(operation);
+                default -> new BlockingOperation(operation, transaction);
+            };
+        } else if (lock != null) {
+            call = switch (lock.returnType()) {
+                case MONO, FLUX -> new ReactiveCall(lock);
+                default -> new BlockingCall(lock, transaction);
+            };
+        }
+        if (job == null) {
+            return restrictToLeader(call);
+        }
+        // Only the leader may claim a tick (a scheduled execution of the job)
+        return job.locked().returnType().isPublisher()
+                ? new ReactiveJob(job, call)
+                : job.withCompletionReporting(restrictToLeader(job.withTickClaim(call)));
+    }
+
+    private MethodCall restrictToLeader(MethodCall call) {
+        return leader == null ? call : leader.wrap(call);
+    }
+}

@@ -1,0 +1,65 @@
+package io.coordination.spring.method.internal.lock;
+
+import io.coordination.annotation.LeaderOnly;
+import io.coordination.annotation.LeaderOnly.Elsewhere;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.election.NotLeaderException;
+import io.coordination.spring.method.internal.advice.MethodCall;
+import io.coordination.spring.method.internal.declaration.AnnotationAttributes;
+import io.coordination.spring.method.internal.declaration.ReturnType;
+import io.coordination.spring.method.internal.declaration.Signatures;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A method annotated with {@code @LeaderOnly}.
+ *
+ * @param coordinator the coordinator, looked up on the first call
+ */
+public record LeaderMethod(
+        String group, Elsewhere elsewhere, ReturnType returnType, Supplier<InstanceCoordinator> coordinator) {
+
+    /** Returns a call that runs {@code inner} only on the leader. */
+    @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
+    public MethodCall wrap(MethodCall inner) {
+        return invocation -> {
+            AtomicBoolean started = new AtomicBoolean();
+            try {
+                return coordinator.get().<@Nullable Object, Exception>callAsLeader(group, leadership -> {
+                    started.set(true);
+                    return inner.call(invocation);
+                });
+            } catch (NotLeaderException notLeader) {
+                if (started.get() || elsewhere == Elsewhere.FAIL) {
+                    throw notLeader;
+                }
+                return returnType.skippedResult();
+            }
+        };
+    }
+
+    /** Reads the annotation. The result must not be used if {@code attributes} reports problems afterwards. */
+    public static LeaderMethod read(
+            LeaderOnly annotation, AnnotationAttributes attributes, Supplier<InstanceCoordinator> coordinator) {
+        List<String> problems = attributes.problems();
+        String group = attributes.text("group", annotation.group());
+        ReturnType returnType = ReturnType.of(attributes.method(), attributes.targetClass());
+        String returnTypeName = Signatures.returnType(attributes.method()).getSimpleName();
+        if ((returnType.isStage() || returnType.isPublisher()) && !Signatures.isCoroutine(attributes.method())) {
+            problems.add("it returns " + returnTypeName
+                    + " and keeps running after it has returned, so it could not be stopped when leadership"
+                    + " ends. Do the work before the method returns, or call InstanceCoordinator.callAsLeader"
+                    + " where the work runs.");
+        } else if (!returnType.canSkip() && annotation.elsewhere() == Elsewhere.SKIP) {
+            problems.add("a skipped call has no value for its return type, which is " + returnTypeName
+                    + ". Return void or Optional, or set elsewhere to FAIL on the method.");
+        }
+        if (problems.isEmpty()) {
+            // Fails for an unknown group
+            attributes.tryCreate("", () -> coordinator.get().status(group));
+        }
+        return new LeaderMethod(group, annotation.elsewhere(), returnType, coordinator);
+    }
+}
