@@ -6,6 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -15,7 +16,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -91,7 +96,7 @@ class ArchitectureTests {
             .that()
             .areAnnotatedWith(Bean.class)
             .and()
-            .haveRawReturnType(com.tngtech.archunit.base.DescribedPredicate.describe(
+            .haveRawReturnType(DescribedPredicate.describe(
                     "a post processor", type -> type.isAssignableTo(BeanPostProcessor.class)))
             .should()
             .beStatic();
@@ -102,7 +107,7 @@ class ArchitectureTests {
             .that()
             .areAnnotatedWith(Bean.class)
             .should()
-            .notHaveRawReturnType(com.tngtech.archunit.base.DescribedPredicate.describe(
+            .notHaveRawReturnType(DescribedPredicate.describe(
                     "an executor or scheduler",
                     type -> type.isAssignableTo(Executor.class) || type.isAssignableTo(TaskScheduler.class)));
 
@@ -133,5 +138,38 @@ class ArchitectureTests {
                     .as(type.getPackageName())
                     .isTrue();
         }
+    }
+
+    @ArchTest
+    static final ArchRule onlyTheConnectionPackageObtainsConnections = noClasses()
+            .that()
+            .resideOutsideOfPackage("..jdbc.internal.connection..")
+            .and()
+            .areNotAssignableTo(DataSource.class)
+            .should()
+            .callMethodWhere(DescribedPredicate.describe(
+                    "obtains a connection",
+                    call -> call.getName().equals("getConnection")
+                            && call.getTargetOwner().isAssignableTo(DataSource.class)));
+
+    /** {@code Workers} creates threads that inherit no thread-locals. */
+    @ArchTest
+    static final ArchRule threadsComeFromWorkers = noClasses()
+            .should()
+            .callConstructorWhere(DescribedPredicate.describe(
+                    "creates a thread",
+                    call -> call.getTargetOwner().isAssignableTo(Thread.class)
+                            || call.getTargetOwner().isAssignableTo(Executor.class)
+                                    && !call.getTargetOwner().getName().startsWith("io.coordination.")));
+
+    @ArchTest
+    static void noPackageHasMoreThan45Files(JavaClasses classes) {
+        Map<String, Set<String>> files = classes.stream()
+                .collect(Collectors.groupingBy(
+                        JavaClass::getPackageName,
+                        Collectors.mapping(
+                                type -> type.getSourceCodeLocation().getSourceFileName(), Collectors.toSet())));
+        assertThat(files)
+                .allSatisfy((name, own) -> assertThat(own.size()).as(name).isLessThanOrEqualTo(45));
     }
 }

@@ -10,6 +10,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -32,13 +33,14 @@ final class AbandonedMessages {
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     private static final String LOCK_NAME = "coordination-outbox";
-    private static final long SCAN_INTERVAL = Duration.ofSeconds(2).toNanos();
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(2);
     private static final long INBOX_CLEANUP_INTERVAL = Duration.ofHours(1).toNanos();
     private static final int PAGE_SIZE = 64;
 
     private final DurableMessages messages;
     private final Outbox outbox;
     private final DistributedLockManager locks;
+    private final SerialTask scanTask;
     private final Set<Inbox> inboxes = ConcurrentHashMap.newKeySet();
 
     /** The lease on this process's own lock. */
@@ -59,6 +61,7 @@ final class AbandonedMessages {
         this.messages = messages;
         this.outbox = messages.outbox;
         this.locks = locks;
+        this.scanTask = messages.createTask("The scan of the outbox", this::scan);
     }
 
     /** Registers an inbox for cleanup. A sender is removed from the inbox once no more of its messages can arrive. */
@@ -69,13 +72,14 @@ final class AbandonedMessages {
     /** Starts the periodic scan. Idempotent. */
     void start() {
         if (!isStarted.get() && isStarted.compareAndSet(false, true)) {
-            messages.workers.execute(this::scan);
+            scanTask.request();
         }
     }
 
     /** Releases the lock, after which other processes may send this process's messages. */
     void close() {
         isClosed = true;
+        scanTask.cancel();
         releaseOwnLease();
     }
 
@@ -115,7 +119,7 @@ final class AbandonedMessages {
         if (isClosed) {
             releaseOwnLease();
         } else {
-            messages.runAfter(ownLease == null ? SCAN_INTERVAL / 10 : SCAN_INTERVAL, this::scan);
+            scanTask.requestAfter(ownLease == null ? SCAN_INTERVAL.dividedBy(10) : SCAN_INTERVAL);
         }
     }
 
@@ -172,8 +176,8 @@ final class AbandonedMessages {
         PendingMessage message = new PendingMessage(
                         row.topic(), row.payload(), PublishOptions.defaults().withHeaders(row.headers()))
                 .withRow(row);
-        messages.reserve(message);
-        messages.add(message);
+        messages.queue.reserve(message);
+        messages.queue.add(message);
         return message.stage();
     }
 }

@@ -23,7 +23,21 @@ import org.slf4j.event.Level;
  * connection, and must not wait for other instances to free capacity. Capacity is therefore reserved before the commit,
  * and each message is retried until it is accepted.
  */
-class CommittedMessages {
+final class CommittedMessages {
+
+    /** Takes part in the publishing of each message. */
+    interface Listener {
+
+        Listener NONE = new Listener() {};
+
+        /** Returns the messages to publish, in order, and completes the stages of the other messages. May block. */
+        default List<PendingMessage> prepare(List<PendingMessage> committed) {
+            return committed;
+        }
+
+        /** Called on any thread when the message has been published under the given id. */
+        default void onSent(PendingMessage message, MessageId id) {}
+    }
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
 
@@ -33,7 +47,8 @@ class CommittedMessages {
     private static final int BATCH_SIZE = 64;
     private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
 
-    final CrossInstanceSynchronizer target;
+    private final CrossInstanceSynchronizer target;
+    private final Listener listener;
     private final RefusalFactory refusalFactory;
     private final Executor workers = Workers.onDemand("coordination-commits");
     private final int maxBytes;
@@ -48,7 +63,9 @@ class CommittedMessages {
      *
      * @param maxBytes the maximum total size of the messages that are uncommitted or waiting here
      */
-    CommittedMessages(CrossInstanceSynchronizer target, RefusalFactory refusalFactory, long maxBytes) {
+    CommittedMessages(
+            CrossInstanceSynchronizer target, RefusalFactory refusalFactory, long maxBytes, Listener listener) {
+        this.listener = listener;
         this.target = target;
         this.refusalFactory = refusalFactory;
         this.maxBytes = (int) Math.min(maxBytes, Integer.MAX_VALUE);
@@ -59,7 +76,7 @@ class CommittedMessages {
      * Reserves capacity for a message. The caller must then call {@link #add}, {@link #onTransactionEnded} or
      * {@link #releaseCapacity}. Handlers never wait, because other instances may be waiting for them.
      */
-    final void reserve(PendingMessage message) {
+    void reserve(PendingMessage message) {
         Duration timeout =
                 HandlerCall.isHandling() ? Duration.ZERO : message.options().waitAtMost();
         InterruptedException interrupt = null;
@@ -81,7 +98,7 @@ class CommittedMessages {
                 interrupt);
     }
 
-    final void releaseCapacity(PendingMessage message) {
+    void releaseCapacity(PendingMessage message) {
         capacity.release(reservedBytes(message));
     }
 
@@ -94,7 +111,7 @@ class CommittedMessages {
     }
 
     /** Called when the message's transaction has ended. */
-    final void onTransactionEnded(PendingMessage message, boolean isCommitted) {
+    void onTransactionEnded(PendingMessage message, boolean isCommitted) {
         message.stage().onTransactionEnded();
         if (isCommitted) {
             add(message);
@@ -105,7 +122,7 @@ class CommittedMessages {
         }
     }
 
-    final void add(PendingMessage message) {
+    void add(PendingMessage message) {
         boolean isFirst;
         synchronized (waiting) {
             isFirst = waiting.isEmpty();
@@ -117,7 +134,7 @@ class CommittedMessages {
         }
     }
 
-    final boolean isEmpty() {
+    boolean isEmpty() {
         synchronized (waiting) {
             return waiting.isEmpty();
         }
@@ -131,13 +148,13 @@ class CommittedMessages {
     }
 
     /** Returns false if messages are still waiting when the timeout expires. */
-    final boolean awaitAllSent(Duration timeout) {
+    boolean awaitAllSent(Duration timeout) {
         CompletableFuture<@Nullable Void> finish;
         synchronized (waiting) {
             finish = allSent;
         }
         try {
-            Object unused = finish.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            finish.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException timedOut) {
             return false;
         } catch (InterruptedException interrupted) {
@@ -149,7 +166,7 @@ class CommittedMessages {
     private void publishAll() {
         List<PendingMessage> batch = nextBatch(0);
         while (!batch.isEmpty()) {
-            prepare(batch).forEach(this::publish);
+            listener.prepare(batch).forEach(this::publish);
             batch.forEach(this::releaseCapacity);
             // Remove the batch only now, so that messages published in the meantime queue behind it
             batch = nextBatch(batch.size());
@@ -165,11 +182,6 @@ class CommittedMessages {
             }
             return List.copyOf(waiting.subList(0, Math.min(BATCH_SIZE, waiting.size())));
         }
-    }
-
-    /** Returns the messages to publish, in order, and completes the stages of the other messages. */
-    List<PendingMessage> prepare(List<PendingMessage> committed) {
-        return committed;
     }
 
     private void publish(PendingMessage message) {
@@ -209,15 +221,12 @@ class CommittedMessages {
     private void onPublishCompleted(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {
         MessageId publishedId = failure instanceof NotConfirmedException timedOut ? timedOut.message() : id;
         if (publishedId != null) {
-            onSent(message, publishedId);
+            listener.onSent(message, publishedId);
             finish(message, id, failure);
         } else if (failure != null) {
             finish(message, null, message.toPublishFailure(failure));
         }
     }
-
-    /** Called on any thread when the message has been published under the given id. */
-    void onSent(PendingMessage message, MessageId id) {}
 
     /** Completes the stage of a message, on another thread if user code depends on it. */
     private void finish(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {

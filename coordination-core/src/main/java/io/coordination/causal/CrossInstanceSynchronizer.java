@@ -38,8 +38,7 @@ public interface CrossInstanceSynchronizer extends AutoCloseable {
      */
     default boolean tryPublish(String topic, Object payload) {
         try {
-            CompletionStage<MessageId> unused =
-                    publish(topic, payload, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
+            publish(topic, payload, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
             return true;
         } catch (MessageRefusedException refused) {
             return false;

@@ -2,7 +2,10 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.Outbox.Row;
+import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -12,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -26,12 +29,12 @@ import org.slf4j.Logger;
  * <p>An {@link Inbox} stores only the highest number of each sender, and transactions do not commit in the order in
  * which they write. A message therefore gets its id after the commit, and keeps that id when it is resent.
  */
-final class DurableMessages extends CommittedMessages {
+final class DurableMessages implements CommittedMessages.Listener {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     /** The interval between checks for handled messages, and the delay before a database call is retried. */
-    private static final long POLL_INTERVAL = Duration.ofMillis(100).toNanos();
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** At shutdown, the wait for durable messages is limited to the shutdown timeout divided by this number. */
     private static final int SHUTDOWN_TIMEOUT_DIVISOR = 5;
@@ -39,7 +42,9 @@ final class DurableMessages extends CommittedMessages {
     final ProcessId self;
     final Outbox outbox;
     final TimeSource time;
-    final Executor workers = Workers.onDemand("coordination-outbox");
+    final CommittedMessages queue;
+    private final CrossInstanceSynchronizer target;
+    private final Executor workers = Workers.onDemand("coordination-outbox");
     private final Scheduler scheduler;
 
     /** Whether each running instance has handled all messages of this process. */
@@ -54,10 +59,11 @@ final class DurableMessages extends CommittedMessages {
     /** The number of messages to which this process has assigned an id and that are still in the outbox. */
     private final AtomicInteger pendingCount = new AtomicInteger();
 
-    private final AtomicBoolean isRemoving = new AtomicBoolean();
+    private final SerialTask removal;
+    private final Outage claimOutage = new Outage("The sending of durable messages", "database", log);
+    private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean isFlushed;
     private volatile boolean hasBacklog;
-    private volatile boolean isClosed;
 
     /** Accessed only by the publishing thread. */
     private long lastNumber;
@@ -71,28 +77,30 @@ final class DurableMessages extends CommittedMessages {
             Outbox outbox,
             TimeSource time,
             Scheduler scheduler) {
-        super(target, refusalFactory, maxBytes);
+        this.target = target;
+        this.queue = new CommittedMessages(target, refusalFactory, maxBytes, this);
         this.isHandledByRunning = isHandledByRunning;
         this.self = self;
         this.outbox = outbox;
         this.time = time;
         this.scheduler = scheduler;
+        this.removal = createTask("The removal of handled durable messages", this::removeHandled);
     }
 
     /** Writes a message in the caller's transaction. */
     PendingMessage write(PendingMessage message) {
-        reserve(message);
+        queue.reserve(message);
         try {
             return message.withRow(outbox.add(
                     self, message.topic(), message.payload(), message.options().headers()));
         } catch (RuntimeException | Error failure) {
-            releaseCapacity(message);
+            queue.releaseCapacity(message);
             throw failure;
         }
     }
 
     @Override
-    List<PendingMessage> prepare(List<PendingMessage> committed) {
+    public List<PendingMessage> prepare(List<PendingMessage> committed) {
         List<Row> rows = new ArrayList<>();
         List<MessageId> ids = new ArrayList<>();
         for (PendingMessage message : committed) {
@@ -119,87 +127,88 @@ final class DurableMessages extends CommittedMessages {
 
     /** Retries until the database responds or this process closes. */
     private Set<String> claim(List<Row> rows, List<MessageId> ids) {
-        while (!isClosed) {
+        while (!isClosed()) {
             try {
-                return outbox.claim(rows, self, ids);
+                Set<String> claimed = outbox.claim(rows, self, ids);
+                claimOutage.onSuccess();
+                return claimed;
             } catch (RuntimeException failure) {
-                log.warn("Durable messages are waiting for the database: {}", failure.toString());
-                pause();
+                claimOutage.onFailure(failure, time.nanos());
+                if (!pause()) {
+                    break;
+                }
             }
         }
         return Set.of();
     }
 
     @Override
-    void onSent(PendingMessage message, MessageId id) {
+    public void onSent(PendingMessage message, MessageId id) {
         publishedKeys.put(id.number(), Objects.requireNonNull(message.row()).key());
-        scheduleRemoval();
+        removal.requestAfter(POLL_INTERVAL);
     }
 
-    private void scheduleRemoval() {
-        if (isRemoving.compareAndSet(false, true)) {
-            runAfter(POLL_INTERVAL, () -> {
-                // The application closes its database after this object is closed
-                if (!isClosed) {
-                    removeHandled();
-                }
-            });
-        }
-    }
-
-    void runAfter(long nanos, Runnable task) {
-        Object unused = scheduler.at(time.nanos() + nanos, () -> workers.execute(task));
+    SerialTask createTask(String name, Runnable task) {
+        return new SerialTask(name, task, workers, time, scheduler);
     }
 
     private void removeHandled() {
         MessagesStatus status = target.status();
         long handled = status.clock().get(self.toString()) - status.unhandledMessages();
         Map<Long, String> removableKeys = Map.copyOf(publishedKeys.headMap(handled, true));
-        try {
-            if (!removableKeys.isEmpty()) {
-                outbox.remove(removableKeys.values());
-                removableKeys.forEach(
-                        (number, key) -> pendingCount.addAndGet(publishedKeys.remove(number, key) ? -1 : 0));
-            }
-        } catch (RuntimeException failure) {
-            log.warn("Handled durable messages could not be removed from the outbox: {}", failure.toString());
+        if (!removableKeys.isEmpty()) {
+            outbox.remove(removableKeys.values());
+            removableKeys.forEach((number, key) -> pendingCount.addAndGet(publishedKeys.remove(number, key) ? -1 : 0));
         }
-        isRemoving.set(false);
-        if (!publishedKeys.isEmpty() && !isClosed) {
-            scheduleRemoval();
+        if (!publishedKeys.isEmpty()) {
+            removal.requestAfter(POLL_INTERVAL);
         }
     }
 
-    private void pause() {
-        CompletableFuture<Boolean> elapsed = new CompletableFuture<>();
-        Object unused = scheduler.at(time.nanos() + POLL_INTERVAL, () -> elapsed.complete(true));
-        elapsed.join();
+    /** Waits for one poll interval. Returns false if this object is closed or the thread is interrupted first. */
+    private boolean pause() {
+        try {
+            return !closed.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+            return false;
+        }
+    }
+
+    private boolean isClosed() {
+        return closed.getCount() == 0;
     }
 
     /**
      * Waits briefly until the messages have been sent and, on the first call, until the running instances have handled
      * them. Another instance sends any remaining messages from the outbox, so this wait only avoids duplicates.
      */
-    @Override
     void flush(Duration shutdownTimeout) {
-        if (hasBacklog || isClosed) {
+        if (hasBacklog || isClosed()) {
             return;
         }
         Duration timeout = shutdownTimeout.dividedBy(SHUTDOWN_TIMEOUT_DIVISOR);
         long deadline = time.nanos() + timeout.toNanos();
-        hasBacklog = !awaitAllSent(timeout);
+        hasBacklog = !queue.awaitAllSent(timeout);
         while (pendingCount.get() > 0 && !isFlushed && time.nanos() < deadline) {
             // Rows retained for a stopped instance remain. The other rows are removed during the pause
-            isFlushed = isHandledByRunning.getAsBoolean();
-            pause();
+            boolean isHandled = isHandledByRunning.getAsBoolean();
+            isFlushed = !pause() || isHandled;
         }
         isFlushed = true;
     }
 
     void close() {
-        if (!isClosed) {
-            isClosed = true;
+        if (isClosed()) {
+            return;
+        }
+        closed.countDown();
+        // The application closes its database after this object
+        removal.cancel();
+        try {
             removeHandled();
+        } catch (RuntimeException failure) {
+            log.warn("Handled durable messages could not be removed from the outbox: {}", failure.toString());
         }
     }
 }

@@ -63,7 +63,7 @@ final class EffectRunner implements BroadcastEffects {
     @Override
     public void send(ProcessId to, SyncMessage message) {
         stepper.afterwards(() -> {
-            boolean unused = sendNow(to, encode(message, readsHeaders(to)));
+            sendNow(to, encode(message, readsHeaders(to)));
         });
     }
 
@@ -71,7 +71,7 @@ final class EffectRunner implements BroadcastEffects {
     public void send(ProcessId to, StopNotice notice) {
         stepper.afterwards(() -> {
             if (channel != null && channel.hasReceiver(to.nodeId(), StopNotice.DESTINATION)) {
-                boolean unused = channel.send(to.nodeId(), Lane.DATA, StopNotice.DESTINATION, notice.write());
+                channel.send(to.nodeId(), Lane.DATA, StopNotice.DESTINATION, notice.write());
             }
         });
     }

@@ -97,7 +97,7 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
         }
 
         Envelope read(MessageId enclosingId) throws MalformedMessageException {
-            long unused = fixed();
+            fixed();
             int kind = octet();
             MessageId id = enclosingId;
             String request = null;

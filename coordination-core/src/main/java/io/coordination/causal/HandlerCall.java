@@ -160,7 +160,7 @@ record HandlerCall(
         } catch (Throwable failure) {
             observers.tell(observer -> observer.deadLetterNotTaken(letter, failure));
         }
-        Duration unused = stopwatch.lap();
+        stopwatch.lap();
     }
 
     /** Times consecutive calls, reading the clock only once per call. */

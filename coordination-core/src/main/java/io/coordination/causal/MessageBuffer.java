@@ -29,7 +29,7 @@ final class MessageBuffer {
 
     /** Adds a message, replacing any message with the same number. */
     void add(Published message) {
-        Object unused = remove(message.id().number());
+        remove(message.id().number());
         while (slots[slotIndex(message.id().number())] != null) {
             grow();
         }

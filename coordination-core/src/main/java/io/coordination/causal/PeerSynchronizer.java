@@ -63,7 +63,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             channel.receive(MessageReceiver.DESTINATION, new MessageReceiver(this::onReceived));
             channel.receive(MessageReceiver.HEADERS_SUPPORT, (sender, body) -> {});
             channel.receive(StopNotice.DESTINATION, (sender, body) -> onReceived(sender, StopNotice.read(body)));
-            Channel.Subscription unused = channel.watch(this::onMemberChanged);
+            channel.watch(this::onMemberChanged);
         }
     }
 
@@ -222,7 +222,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     private static boolean await(CompletableFuture<?> future, Duration timeout) {
         try {
-            Object unused = future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException | ExecutionException expired) {
             return false;

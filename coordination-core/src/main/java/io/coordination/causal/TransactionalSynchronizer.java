@@ -43,7 +43,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         RefusalFactory refusalFactory = new RefusalFactory(builder.allObservers());
         payloadSerializer = new PayloadSerializer(builder.codec, refusalFactory, builder.messaging);
         long maxUnhandledBytes = builder.settings.unhandledBytes();
-        committedMessages = new CommittedMessages(target, refusalFactory, maxUnhandledBytes);
+        committedMessages =
+                new CommittedMessages(target, refusalFactory, maxUnhandledBytes, CommittedMessages.Listener.NONE);
         if (publishingByTopic.containsValue(Publishing.DURABLE)
                 || (builder.isDurable != null && builder.outbox != null)) {
             Outbox outbox = Objects.requireNonNull(
@@ -115,10 +116,11 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         }
         PendingMessage message = new PendingMessage(topic, payload, options);
         PendingMessage written = sender.write(message);
-        if (transactions.afterCompletion(isCommitted -> sender.onTransactionEnded(written, isCommitted)) != null) {
+        if (transactions.afterCompletion(isCommitted -> sender.queue.onTransactionEnded(written, isCommitted))
+                != null) {
             message.stage().bindToCurrentTransaction();
         } else {
-            sender.add(written);
+            sender.queue.add(written);
         }
         return message.stage();
     }

@@ -25,7 +25,7 @@ public class WireReader {
     private int position;
 
     /** Creates a reader positioned at the start of a message. */
-    protected WireReader(Body body) {
+    public WireReader(Body body) {
         this(body.array, body.offset, body.length());
     }
 

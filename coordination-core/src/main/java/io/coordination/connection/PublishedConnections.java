@@ -86,7 +86,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
             localConnections.put(name, stateManager);
         });
         // The state machine calls this before its next transition, so versions arrive in order
-        Object unused = stateManager.watch((before, state) -> {
+        stateManager.watch((before, state) -> {
             Report report = new Report(self, name, stateManager.version(), state);
             stepper.act(now -> knownConnections.onChanged(report, now));
         });
@@ -107,7 +107,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         public void publish(Report report) {
             stepper.afterwards(() -> {
                 try {
-                    Object unused = synchronizer.publish(TOPIC, body(report.toText()), NON_BLOCKING_OPTIONS);
+                    synchronizer.publish(TOPIC, body(report.toText()), NON_BLOCKING_OPTIONS);
                 } catch (MessageRefusedException refused) {
                     stepper.act(now -> knownConnections.onPublishRefused(report, now));
                 }
@@ -157,11 +157,11 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         if (!isFirstStart) {
             return;
         }
-        Object unused = synchronizer.subscribe(
+        synchronizer.subscribe(
                 Subscriber.of(TOPIC, Body.class, this::onMessage).withTransfer(Body.class, new ReportTransfer()));
         if (channel != null) {
             AtomicStateManager<ConnectionState, Void> linksConnection = register(INSTANCES);
-            Object unusedWatch = channel.watch(change -> workers.execute(() -> updateLinkState(linksConnection)));
+            channel.watch(change -> workers.execute(() -> updateLinkState(linksConnection)));
             workers.execute(() -> updateLinkState(linksConnection));
         }
     }

@@ -3,7 +3,6 @@ package io.coordination.discovery;
 import io.coordination.Internal;
 import io.coordination.ProcessId;
 import io.coordination.channel.Cause;
-import io.coordination.channel.Channel;
 import io.coordination.channel.LinkException;
 import io.coordination.channel.Member;
 import io.coordination.channel.MemberState;
@@ -118,7 +117,7 @@ public final class Discovery {
                 .maxClockDifference(UNLIMITED_CLOCK_DIFFERENCE)
                 .discovering(this::requestRead)
                 .build();
-        Channel.Subscription unused = channel.watch(change -> {
+        channel.watch(change -> {
             if (change.now().state() == MemberState.GONE) {
                 requestRead();
             }

@@ -1,6 +1,5 @@
 package io.coordination.discovery;
 
-import io.coordination.Internal;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -10,10 +9,7 @@ import java.util.function.Consumer;
  * <p>{@link #send} is called by one thread at a time, and {@link #poll} by another thread. Both may block for a bounded
  * time, and may throw any unchecked exception. Messages from one sender to one address keep their order, but may be
  * lost.
- *
- * @hidden
  */
-@Internal
 public interface Mailbox {
     /** {@return the address of this process: 32 random hexadecimal digits} */
     String address();
@@ -34,8 +30,6 @@ public interface Mailbox {
 
     /**
      * A message of fewer than 8,000 ASCII characters, with its destination address.
-     *
-     * @hidden
      */
     record Packet(String to, String text) {
         /** The maximum length of a message, in characters. */

@@ -1,6 +1,5 @@
 package io.coordination.discovery;
 
-import io.coordination.Internal;
 import java.time.Duration;
 
 /**
@@ -9,10 +8,7 @@ import java.time.Duration;
  * <p>Thread-safe. Calls may block for a bounded time, and may throw any unchecked exception, in which case the call may
  * still have taken effect. If several claimants request the same node id, exactly one gets it. Only the store's clock
  * is used.
- *
- * @hidden
  */
-@Internal
 public interface NodeIdReservations {
     /**
      * Reserves a node id unless another claimant holds it. If this claimant already holds it, the reservation is
@@ -30,7 +26,6 @@ public interface NodeIdReservations {
      * A reserved node id.
      *
      * @param until the expiry time, in microseconds on the store's clock
-     * @hidden
      */
     record Reservation(String claimant, long until) {}
 }

@@ -1,6 +1,5 @@
 package io.coordination.discovery;
 
-import io.coordination.Internal;
 import io.coordination.ProcessId;
 import java.time.Duration;
 import java.util.List;
@@ -11,10 +10,7 @@ import java.util.List;
  * <p>Called by one thread at a time. Calls may block for a bounded time, and may throw any unchecked exception, in
  * which case the call may still have taken effect. {@link #list} sees every {@link #put} that completed before the
  * call. Only the store's clock is used.
- *
- * @hidden
  */
-@Internal
 public interface Registry {
     /**
      * Adds an entry, or extends its lifetime.
@@ -37,7 +33,6 @@ public interface Registry {
      *
      * @param since the time at which the entry was added
      * @param until the time at which the entry expires
-     * @hidden
      */
     record Entry(ProcessId process, String details, long since, long until) {}
 }

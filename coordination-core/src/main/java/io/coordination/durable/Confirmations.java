@@ -99,7 +99,7 @@ final class Confirmations {
     }
 
     void close() {
-        Object unused = task.stop();
+        task.cancel();
         waiters.forEach(waiter ->
                 fail(waiter, "is stored, but this instance is shutting down. Its listeners will still receive it."));
     }

@@ -200,8 +200,7 @@ final class DurableTopic {
                     .filter(subscriber -> subscriber.options().inbox() != null)
                     .map(Subscriber::name)
                     .collect(Collectors.toSet());
-            Changes unusedChanges =
-                    store.cursors().change(name, progress -> Retention.leave(progress, nodeId, listenersToKeep));
+            store.cursors().change(name, progress -> Retention.leave(progress, nodeId, listenersToKeep));
         }
     }
 }

@@ -255,8 +255,7 @@ final class ListenerInvoker<T> {
     /** If the finished message was a redelivery, deletes its dead letter. */
     void deleteRedeliveredDeadLetter(LogEntry entry) {
         if (entry.redelivery() != null) {
-            boolean unused =
-                    context.store().deadLetters().delete(entry.redelivery().deadLetter());
+            context.store().deadLetters().delete(entry.redelivery().deadLetter());
         }
     }
 }

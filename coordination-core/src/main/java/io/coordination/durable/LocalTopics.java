@@ -70,8 +70,7 @@ final class LocalTopics {
     }
 
     void add(String topic) {
-        DurableTopic unused =
-                topicsByName.computeIfAbsent(topic, name -> new DurableTopic(name, context, links, executor));
+        topicsByName.computeIfAbsent(topic, name -> new DurableTopic(name, context, links, executor));
         if (mayHaveTables() && isStarted) {
             heartbeatTask.request();
         }

@@ -39,7 +39,7 @@ final class LogLinks {
             Body body = Body.of(topic.getBytes(StandardCharsets.UTF_8));
             for (Member member : channel.members()) {
                 if (member.linked() != null && channel.hasReceiver(member.node(), WAKE_UPS)) {
-                    boolean unused = channel.send(member.node(), Lane.DATA, WAKE_UPS, body);
+                    channel.send(member.node(), Lane.DATA, WAKE_UPS, body);
                 }
             }
         }

@@ -129,7 +129,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
             List<Type> types =
                     topicSubscribers.stream().map(Subscriber::type).distinct().toList();
             topicSubscribers.forEach(subscriber -> topic.listeners.add(createListener(subscriber, types, topic)));
-            Subscription unused = broadcast.subscribe(BroadcastImporter.subscriber(topic.name, topics));
+            broadcast.subscribe(BroadcastImporter.subscriber(topic.name, topics));
         }
         topics.start();
         broadcast.start();
@@ -204,8 +204,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
             stopped.complete(null);
         } else if (!stopped.isDone()) {
             long nextCheckAt = topics.context.time().nanos() + DATABASE_SHUTDOWN_TIMEOUT.toNanos();
-            Object unused =
-                    topics.context.scheduler().at(nextCheckAt, () -> completeWhenIdle(listener, stopped, isIdle));
+            topics.context.scheduler().at(nextCheckAt, () -> completeWhenIdle(listener, stopped, isIdle));
         }
     }
 
@@ -223,7 +222,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
 
     private static void await(CompletableFuture<?> future, Duration timeout) {
         try {
-            Object unused = future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException failure) {
             log.debug("Continuing the shutdown. Other instances will handle the remaining messages.", failure);
         } catch (InterruptedException interrupted) {

@@ -212,7 +212,9 @@ final class SharedListener<T> implements LogListener {
         ReceivedMessage<T> message;
         try {
             message = invoker.read(entry, clockOf(entry), call.attempt(), null);
-            String unused = message == null ? null : handler.key(message);
+            if (message != null) {
+                handler.key(message);
+            }
         } catch (Throwable unreadable) {
             Duration pause = invoker.pauseAfterUnreadable(entry, unreadable);
             return pause == null

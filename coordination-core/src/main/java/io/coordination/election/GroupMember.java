@@ -137,7 +137,7 @@ final class GroupMember implements ElectionEffects {
                         // A previously linked leader is not assumed to be alive just because its lease is still valid
                         if (storeTerm > election.view.term() || storeTerm == termFromStore) {
                             termFromStore = storeTerm;
-                            boolean unused = election.view.update(leader.process(), storeTerm, now, now);
+                            election.view.update(leader.process(), storeTerm, now, now);
                         }
                     })));
         }

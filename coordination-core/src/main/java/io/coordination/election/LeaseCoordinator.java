@@ -65,7 +65,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 .orElse(Duration.ZERO);
         if (channel != null) {
             channel.receive(GroupMember.ELECTION_DESTINATION, this::onMessage);
-            Channel.Subscription unused = channel.watch(change -> onLinksChanged(change.unlinked(), change.linked()));
+            channel.watch(change -> onLinksChanged(change.unlinked(), change.linked()));
         }
     }
 

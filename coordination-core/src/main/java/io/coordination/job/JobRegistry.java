@@ -100,7 +100,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         } catch (RuntimeException rejected) {
             log.atLevel(worker.isStopped() ? Level.DEBUG : Level.WARN)
                     .log("The scheduler rejected the job {}, which will be retried: {}", job.name, rejected.toString());
-            Object unused = firing.end(JobCallResult.NotRun.DECLINED);
+            var unused = firing.end(JobCallResult.NotRun.DECLINED);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.coordination.job;
 
-import io.coordination.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  * expires. On failure they throw an unchecked exception, and any of the changes may still have been written or be
  * written later. A change is written at most once, because its version is new. Ticks follow the store's clock, so the
  * clocks of the instances do not matter.
- *
- * @hidden
  */
-@Internal
 public interface JobStore {
 
     /** The number of characters after which a history is truncated. All stored text is ASCII. */
@@ -26,8 +22,6 @@ public interface JobStore {
 
     /**
      * The state of a job. Each change has a higher version, and version 0 denotes a job that is not stored.
-     *
-     * @hidden
      */
     record Row(long version, String state) {}
 
@@ -36,7 +30,6 @@ public interface JobStore {
      *
      * @param now the store's time during the call
      * @param rows the rows by job name; a job that is not stored has no entry
-     * @hidden
      */
     record Rows(Instant now, Map<String, Row> rows) {}
 
@@ -44,7 +37,6 @@ public interface JobStore {
      * Replaces the row of a job if it has the expected version.
      *
      * @param history prepended to the stored history in the same atomic operation; may be empty
-     * @hidden
      */
     record Change(String job, long expected, Row next, String history) {
 

@@ -166,7 +166,7 @@ final class AttemptCloser {
     }
 
     void close() {
-        Object unused = writeTask.stop();
-        unused = retryTask.stop();
+        writeTask.cancel();
+        retryTask.cancel();
     }
 }

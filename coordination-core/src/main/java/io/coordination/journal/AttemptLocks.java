@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /**
  * The locks of a running {@linkplain Attempt attempt}: the locks of its operations, and the innermost lock enclosing
@@ -18,19 +19,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class AttemptLocks {
 
-    /**
-     * The name of the leader leases, which are excluded: they are held too long to wait for, and a new leader must not
-     * wait for a rollback.
-     */
-    private static final String LEADER_LOCK_NAME = "leader";
-
     private final DistributedLockManager manager;
     private final DefinitionRegistry definitions;
+
+    /** Leader leases are excluded: they are held too long to wait for, and a new leader must not wait for a rollback. */
+    private final Predicate<Resource> isLeaderLock;
+
     private final List<Lease> retainedLeases = new CopyOnWriteArrayList<>();
 
-    AttemptLocks(DistributedLockManager manager, DefinitionRegistry definitions) {
+    AttemptLocks(JournalContext context, DefinitionRegistry definitions) {
         this.definitions = definitions;
-        this.manager = manager;
+        this.manager = context.locks().get();
+        this.isLeaderLock = context.isLeaderLock();
     }
 
     /** Returns the locks of a step that is about to begin on the calling thread. */
@@ -42,7 +42,7 @@ final class AttemptLocks {
                 manager.current().map(lease -> lease.byResource().values()).orElse(List.of())) {
             Resource lock = enclosing.resource();
             if (enclosing.state() != LeaseState.RELEASED
-                    && !lock.name().equals(LEADER_LOCK_NAME)
+                    && !isLeaderLock.test(lock)
                     && locks.add(lock)
                     && retainedLeases.stream()
                             .noneMatch(lease -> lease.resource().equals(lock))) {

@@ -2,6 +2,7 @@ package io.coordination.journal;
 
 import io.coordination.Internal;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationObserver;
 import io.coordination.runtime.SerialTask;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +26,7 @@ import java.util.function.Supplier;
  * @param executor runs recoveries
  * @param observers notified of the rollbacks performed by recovery
  * @param workers must provide a thread for each task
+ * @param isLeaderLock whether a lock is that of an election group, rather than one of the application
  * @hidden
  */
 @Internal
@@ -38,9 +41,10 @@ public record JournalContext(
         TimeSource time,
         Scheduler scheduler,
         TypePolicy typePolicy,
-        WorkContext workContext) {
+        WorkContext workContext,
+        Predicate<Resource> isLeaderLock) {
 
-    /** Creates a context that only warns about types, and carries no context of the caller. */
+    /** Creates a context that only warns about types, carries no context of the caller, and knows no elections. */
     public JournalContext(
             JournalSettings settings,
             Supplier<Journal> journal,
@@ -62,7 +66,8 @@ public record JournalContext(
                 time,
                 scheduler,
                 new TypePolicy(false),
-                WorkContext.NONE);
+                WorkContext.NONE,
+                lock -> false);
     }
 
     SerialTask createTask(String name, Runnable task) {
@@ -75,7 +80,7 @@ public record JournalContext(
     }
 
     void sleep(Duration delay) throws InterruptedException {
-        Object unused = new CountDownLatch(1).await(delay.toNanos(), TimeUnit.NANOSECONDS);
+        new CountDownLatch(1).await(delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     StoredAttempt readAttempt(String attemptId) {

@@ -28,7 +28,7 @@ record LateStepRecorder(JournalContext context, Owner owner) {
         }
         String attemptId = owner.newAttempt();
         try {
-            long unused = owner.ensureLeaseHeld();
+            owner.ensureLeaseHeld();
             String rootId = Intent.stepIdOf(attemptId, 0);
             List<End> aborts = copySteps(steps, attemptId, needsIds);
             StoredStep root = aborts == null ? null : context.journal().get().step(rootId);

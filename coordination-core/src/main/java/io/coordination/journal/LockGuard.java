@@ -32,12 +32,14 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
 
     @Override
     public Runnable onWaitStarted(Consumer<String> refuse) {
-        if (components.journal().transaction() == null) {
+        Journal.Transaction transaction = components.journal().transaction();
+        if (transaction == null) {
             return () -> {};
         }
-        Set<Consumer<String>> waiters = components.owner().waitersInTransactions;
-        waiters.add(refuse);
-        return () -> waiters.remove(refuse);
+        Owner.WaiterInTransaction waiter = new Owner.WaiterInTransaction(transaction.poolStarvationCheck(), refuse);
+        Set<Owner.WaiterInTransaction> waiters = components.owner().waitersInTransactions;
+        waiters.add(waiter);
+        return () -> waiters.remove(waiter);
     }
 
     @Override

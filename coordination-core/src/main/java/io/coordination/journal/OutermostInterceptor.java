@@ -60,7 +60,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
             if (!attempt.queryState(Attempt::hasBegun)) {
                 String id = attempt.rootId();
                 String key = Objects.requireNonNullElse(call.operation().key(), "");
-                Object unused = attempt.begin(new Intent(
+                attempt.begin(new Intent(
                         id,
                         id,
                         call.operation().name(),

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -35,9 +36,13 @@ final class Owner {
     final LongAdder refusedCount = new LongAdder();
 
     /**
-     * One callback for each thread that waits for a guarded lock inside a transaction. Calling it rejects that waiter.
+     * A thread that waits for a guarded lock inside a transaction, and so keeps a connection of a pool.
+     *
+     * @param reject ends the wait with the given reason
      */
-    final Set<Consumer<String>> waitersInTransactions = ConcurrentHashMap.newKeySet();
+    record WaiterInTransaction(BooleanSupplier isPoolStarved, Consumer<String> reject) {}
+
+    final Set<WaiterInTransaction> waitersInTransactions = ConcurrentHashMap.newKeySet();
 
     /** The attempts that wait for their callers' transactions, by id. */
     final Map<String, AttemptInTransaction> attemptsInTransactions = new ConcurrentHashMap<>();
@@ -59,7 +64,7 @@ final class Owner {
     }
 
     void close() {
-        Object unused = heartbeat.stop();
+        heartbeat.cancel();
     }
 
     private void sendHeartbeat() {
@@ -127,7 +132,7 @@ final class Owner {
     /** Returns the id of a new attempt, which is active in this process until {@link #deactivate} is called. */
     String newAttempt() {
         String attempt = id + HexFormat.of().toHexDigits(attemptCounter.incrementAndGet(), 12);
-        boolean unused = tryActivate(attempt);
+        tryActivate(attempt);
         return attempt;
     }
 
@@ -156,8 +161,7 @@ final class Owner {
     void reportHangingRollback(String rootId, Progress progress, String problem) {
         log.warn("{} Its operation is stuck until the rollback ends.", problem);
         try {
-            boolean unused =
-                    context.journal().get().replace(rootId, progress, progress.delayed(problem, Duration.ZERO));
+            context.journal().get().replace(rootId, progress, progress.delayed(problem, Duration.ZERO));
         } catch (RuntimeException failure) {
             log.debug("Failed to record the hanging rollback in the journal", failure);
         }
@@ -176,7 +180,7 @@ final class Owner {
                 : runningProgress
                         .withTryCounted()
                         .released(problem, context.settings().backoff(1));
-        boolean unused = journal.replace(rootId, runningProgress, released);
+        journal.replace(rootId, runningProgress, released);
     }
 
     /** Waits until this process is no longer working on an attempt. Returns false on timeout. */

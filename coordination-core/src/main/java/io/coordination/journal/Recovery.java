@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -195,8 +196,8 @@ final class Recovery {
                 && attempt.isOpen()
                 && !attempt.isBackingOff()
                 && owner.isOrphan(attempt)
-                && takeover.closeWithoutRollback(attempt) == null) {
-            Operation<String> recovery = createRecoveryOperation(new WorksForOperation<>(
+                && takeover.closeWithoutRollback(attempt).isEmpty()) {
+            Operation<Takeover.Outcome> recovery = createRecoveryOperation(new WorksForOperation<>(
                             attempt.root().intent().operationId(), asRollback(() -> takeover.undoOrphan(attempt))))
                     .withPriority(Priority.CRITICAL)
                     // A rollback may wait for a row locked by a paused owner, and an interrupt cannot end that wait
@@ -205,7 +206,7 @@ final class Recovery {
                             .withCancelGrace(Duration.ZERO)
                             .withOnAbandoned(OnAbandoned.RELEASE_SLOT));
             String key = attempt.root().intent().key();
-            Object unused = context.executor().get().execute(key.isEmpty() ? recovery : recovery.withKey(key));
+            context.executor().get().execute(key.isEmpty() ? recovery : recovery.withKey(key));
         }
     }
 
@@ -236,14 +237,14 @@ final class Recovery {
      * now closed.
      */
     boolean recoverForCaller(OperationContext caller, StoredAttempt attempt) throws InterruptedException {
-        String problem = takeover.closeWithoutRollback(attempt);
-        if (problem != null) {
-            return problem.isEmpty();
+        Optional<Takeover.Outcome> outcome = takeover.closeWithoutRollback(attempt);
+        if (outcome.isPresent()) {
+            return outcome.get() instanceof Takeover.Closed;
         }
         try {
             return runOnWorker(caller, () -> takeover.undoOrphan(attempt))
-                    .get(CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    .isEmpty();
+                            .get(CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    instanceof Takeover.Closed;
         } catch (ExecutionException | TimeoutException failure) {
             log.debug(
                     "The operation {} was not recovered",

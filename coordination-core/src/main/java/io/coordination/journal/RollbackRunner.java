@@ -168,7 +168,7 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
             for (int i = leases.size() - 1; i >= 0; i--) {
                 frames.push(leases.get(i).enter());
             }
-            Object unused = work.call();
+            work.call();
         } finally {
             frames.forEach(RollbackRunner::closeFrame);
         }

@@ -4,7 +4,6 @@ import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Scheduler;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Monitors the rollback running on the calling thread until closed. It reports a timeout and breaks a possible
  * deadlock: callers that wait for locks inside their transactions can hold all connections, while the rollback holds a
  * lock and needs a connection. Those callers may be waiting for a rollback on another instance with the same problem,
- * so the waiters of all guarded locks are rejected.
+ * so the waiters of all guarded locks are rejected, if their own pool reports that threads are waiting for it.
  */
 final class RollbackWatchdog implements AutoCloseable {
 
@@ -54,25 +53,19 @@ final class RollbackWatchdog implements AutoCloseable {
         long previousAttemptCount = lastAttemptCount;
         lastAttemptCount = owner.startedAttemptCount();
         // As long as new operations are starting, connections are still being released
-        if (lastAttemptCount == previousAttemptCount
-                && !owner.waitersInTransactions.isEmpty()
-                && isWaitingForConnection()) {
+        if (lastAttemptCount == previousAttemptCount && runningBody.isIdle() && !isClosed) {
             String reason =
                     "This caller was rejected to avoid a deadlock: it waited inside a transaction while the rollback of "
                             + LogText.of(step.operationId())
                             + " needed a connection from the exhausted pool. Retry, and acquire the lock before starting the transaction.";
-            owner.waitersInTransactions.forEach(rejectWaiter -> rejectWaiter.accept(reason));
+            owner.waitersInTransactions.stream()
+                    .filter(waiter -> waiter.isPoolStarved().getAsBoolean())
+                    .toList()
+                    .forEach(waiter -> waiter.reject().accept(reason));
         }
         if (!isClosed) {
             deadlockCheck = context.schedule(DEADLOCK_CHECK_INTERVAL, this::checkForDeadlock);
         }
-    }
-
-    private boolean isWaitingForConnection() {
-        Throwable stack = runningBody.stack();
-        return stack != null
-                && Arrays.stream(stack.getStackTrace())
-                        .anyMatch(frame -> frame.getMethodName().equals("getConnection"));
     }
 
     @Override

@@ -55,7 +55,7 @@ final class RunningAttempt {
         this.operationId = operationId;
         this.id = owner.newAttempt();
         this.state = new Attempt(id);
-        this.locks = new AttemptLocks(context.locks().get(), definitions);
+        this.locks = new AttemptLocks(context, definitions);
     }
 
     String rootId() {
@@ -189,7 +189,7 @@ final class RunningAttempt {
     /** Commits the verdict separately. May be retried until the attempt is decided. */
     void commitSuccess(End success) {
         refreshIfLeaseWasLost();
-        Object unused = queryState(attempt -> attempt.trySendSuccess(success, Attempt.Verdict.COMMIT_IN_DOUBT));
+        queryState(attempt -> attempt.trySendSuccess(success, Attempt.Verdict.COMMIT_IN_DOUBT));
         End verdict = queryState(Attempt::isDecided) ? null : journal.end(success);
         if (verdict != null && owner.isLeaseHeldSince(leaseMarker)) {
             updateState(attempt -> attempt.recordVerdict(verdict.isSuccess()));

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,8 +20,7 @@ import org.slf4j.Logger;
 /**
  * Takes over and rolls back open attempts (executions of a durable operation) on the calling thread: acquires their
  * locks, commits the verdict (the record that a step is aborted), claims the attempts, and runs their rollbacks.
- * Methods that return a string return an empty one if the attempts are closed afterwards, or otherwise the reason why
- * an attempt is still open. Thread-safe.
+ * Thread-safe.
  */
 final class Takeover {
 
@@ -30,7 +30,15 @@ final class Takeover {
     private static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration INDEFINITE_DELAY = Duration.ofDays(3_650);
-    private static final String BUSY_MESSAGE = "Another instance or thread is working on it.";
+    private static final Outcome CLOSED = new Closed();
+    private static final Outcome BUSY = new StillOpen("Another instance or thread is working on it.");
+
+    /** The state in which a takeover has left its attempts. */
+    sealed interface Outcome {}
+
+    record Closed() implements Outcome {}
+
+    record StillOpen(String problem) implements Outcome {}
 
     private final JournalContext context;
     private final Owner owner;
@@ -60,36 +68,35 @@ final class Takeover {
     }
 
     /**
-     * Closes an attempt that has succeeded, or reports an attempt that this instance cannot read. Returns null if the
+     * Closes an attempt that has succeeded, or reports an attempt that this instance cannot read. Returns empty if the
      * attempt needs {@link #undoOrphan}.
      */
-    @Nullable
-    String closeWithoutRollback(StoredAttempt attempt) {
+    Optional<Outcome> closeWithoutRollback(StoredAttempt attempt) {
         if (attempt.hasSucceeded() && attempt.stepsToUndo().isEmpty()) {
             context.journal().get().write(attempt.closingChanges());
-            return "";
+            return Optional.of(CLOSED);
         }
         try {
-            Object unused = rollbackRunner.read(attempt);
-            return null;
+            rollbackRunner.read(attempt);
+            return Optional.empty();
         } catch (RollbackRunner.UnreadableStepException unreadable) {
-            return reportUnreadable(attempt, attempt.root().progress(), unreadable);
+            return Optional.of(reportUnreadable(attempt, attempt.root().progress(), unreadable));
         }
     }
 
     /** Rolls back an orphaned attempt. Does not wait for a busy lock, because its holder rolls the attempt back. */
-    String undoOrphan(StoredAttempt attempt) throws InterruptedException {
+    Outcome undoOrphan(StoredAttempt attempt) throws InterruptedException {
         Map<Resource, Lease> heldLeases = new LinkedHashMap<>();
         try {
             if (attempt.locks().isEmpty()) {
                 return undo(attempt, heldLeases, Duration.ZERO);
             }
             if (!acquire(attempt.locks(), heldLeases, Duration.ZERO)) {
-                return BUSY_MESSAGE;
+                return BUSY;
             }
             // Later attempts of the same holder are undone first
             UnfinishedAttempt remaining = undoOpenAttempts(heldLeases, Set.of());
-            return remaining == null ? "" : remaining.problem();
+            return remaining == null ? CLOSED : new StillOpen(remaining.problem());
         } finally {
             release(heldLeases.values());
         }
@@ -113,9 +120,9 @@ final class Takeover {
             if (!attempt.isOpen()) {
                 continue;
             }
-            String problem = isInactive ? undoForLockHolder(attempt, heldLeases) : BUSY_MESSAGE;
-            if (!problem.isEmpty() && context.readAttempt(id).isOpen()) {
-                return new UnfinishedAttempt(attempt.root().intent().operationId(), problem);
+            Outcome outcome = isInactive ? undoForLockHolder(attempt, heldLeases) : BUSY;
+            if (outcome instanceof StillOpen open && context.readAttempt(id).isOpen()) {
+                return new UnfinishedAttempt(attempt.root().intent().operationId(), open.problem());
             }
         }
         return null;
@@ -127,20 +134,22 @@ final class Takeover {
                 .toList();
     }
 
-    private String undoForLockHolder(StoredAttempt attempt, Map<Resource, Lease> heldLeases)
+    private Outcome undoForLockHolder(StoredAttempt attempt, Map<Resource, Lease> heldLeases)
             throws InterruptedException {
-        String problem = closeWithoutRollback(attempt);
-        if (problem != null) {
-            return problem;
+        Optional<Outcome> outcome = closeWithoutRollback(attempt);
+        if (outcome.isPresent()) {
+            return outcome.get();
         }
-        return attempt.isBackingOff() ? attempt.root().progress().problem() : undo(attempt, heldLeases, HOLDER_TIMEOUT);
+        return attempt.isBackingOff()
+                ? new StillOpen(attempt.root().progress().problem())
+                : undo(attempt, heldLeases, HOLDER_TIMEOUT);
     }
 
-    private String undo(StoredAttempt initialSnapshot, Map<Resource, Lease> alreadyHeld, Duration lockTimeout)
+    private Outcome undo(StoredAttempt initialSnapshot, Map<Resource, Lease> alreadyHeld, Duration lockTimeout)
             throws InterruptedException {
         String id = Intent.attemptIdOf(initialSnapshot.root().id());
         if (!owner.tryActivate(id)) {
-            return BUSY_MESSAGE;
+            return BUSY;
         }
         // The claim is a compare-and-set against the progress that triggered this takeover
         Progress observed = initialSnapshot.root().progress();
@@ -149,7 +158,7 @@ final class Takeover {
             StoredAttempt attempt = initialSnapshot;
             while (attempt.isOpen()) {
                 if (!acquire(attempt.locks(), heldLeases, lockTimeout)) {
-                    return BUSY_MESSAGE;
+                    return BUSY;
                 }
                 List<End> aborts = attempt.missingAborts();
                 if (aborts.isEmpty()) {
@@ -169,7 +178,7 @@ final class Takeover {
                                 .map(step -> new Change(step.intent(), Change.Kind.DELETE))
                                 .toList());
             }
-            return "";
+            return CLOSED;
         } finally {
             heldLeases.keySet().removeAll(alreadyHeld.keySet());
             release(heldLeases.values());
@@ -177,7 +186,7 @@ final class Takeover {
         }
     }
 
-    private String claimAndUndo(StoredAttempt attempt, Progress observed, Map<Resource, Lease> heldLeases) {
+    private Outcome claimAndUndo(StoredAttempt attempt, Progress observed, Map<Resource, Lease> heldLeases) {
         Journal journal = context.journal().get();
         String rootId = attempt.root().id();
         List<RollbackRunner.UndoableStep> steps;
@@ -195,12 +204,12 @@ final class Takeover {
         long leaseMarker = owner.ensureLeaseHeld();
         Progress claim = observed.claimedBy(owner.id);
         if (!steps.isEmpty() && !journal.replace(rootId, observed, claim)) {
-            return BUSY_MESSAGE;
+            return BUSY;
         }
         String problem = "";
         for (RollbackRunner.UndoableStep step : steps) {
             if (!owner.isLeaseHeldSince(leaseMarker) && !isClaimed(rootId, claim)) {
-                return BUSY_MESSAGE;
+                return BUSY;
             }
             String failure = rollbackRunner.run(
                     step,
@@ -224,7 +233,7 @@ final class Takeover {
                     attempt.root().intent().operationId(),
                     attempt.root().nodeId());
         }
-        return "";
+        return CLOSED;
     }
 
     private boolean isClaimed(String rootId, Progress claim) {
@@ -234,27 +243,27 @@ final class Takeover {
                 && root.progress().owner().equals(claim.owner());
     }
 
-    private String reportOpenTransaction(StoredAttempt attempt, Progress observed) {
+    private Outcome reportOpenTransaction(StoredAttempt attempt, Progress observed) {
         Progress next = observed.withTryCounted();
         String problem = "A transaction of its owner is still open. The owner may be paused.";
         return reportStuck(
                 attempt, observed, next.delayed(problem, context.settings().backoff(next.tries())));
     }
 
-    private String reportUnreadable(
+    private Outcome reportUnreadable(
             StoredAttempt attempt, Progress observed, RollbackRunner.UnreadableStepException unreadable) {
         String problem = String.valueOf(unreadable.getMessage());
         log.debug("{}", problem, unreadable);
         return observed.state() == Progress.State.UNKNOWN
-                ? problem
+                ? new StillOpen(problem)
                 : reportStuck(attempt, observed, observed.unknown(problem));
     }
 
-    private String reportStuck(StoredAttempt attempt, Progress observed, Progress next) {
+    private Outcome reportStuck(StoredAttempt attempt, Progress observed, Progress next) {
         if (context.journal().get().replace(attempt.root().id(), observed, next)) {
             log.warn("The operation {} is stuck. {}", attempt.root().intent().operationId(), next.problem());
         }
-        return next.problem();
+        return new StillOpen(next.problem());
     }
 
     /** Acquires the missing leases. Returns false if one is not available. */

@@ -72,7 +72,7 @@ final class AsyncGroupAcquisition {
             Lease combined = group.finish();
             LeaseHandle.forEach(combined, LeaseHandle::storeMinimumHold);
             if (!result.complete(combined)) {
-                Lease unused = group.releaseAll();
+                group.releaseAll();
             }
         } catch (RuntimeException | Error failure) {
             fail(failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure);

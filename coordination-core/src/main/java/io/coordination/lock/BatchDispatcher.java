@@ -188,7 +188,7 @@ final class BatchDispatcher {
                 dispatchReplies(recordResponses(batch, sent));
             } else {
                 InFlightBatch inFlight = new InFlightBatch(batch, sent, time.nanos() + BATCH_COMPLETION_TIMEOUT_NANOS);
-                boolean unused = withLock(() -> inFlightBatches.add(inFlight));
+                withLock(() -> inFlightBatches.add(inFlight));
                 alarm.ringNoLaterThan(inFlight.deadline());
                 Object unusedStage =
                         CompletableFuture.allOf(pending).whenComplete((ignored, failure) -> completeBatch(inFlight));

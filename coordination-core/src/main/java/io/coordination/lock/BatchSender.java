@@ -16,6 +16,7 @@ final class BatchSender {
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
 
     private final BlockingLeaseStore store;
+    private final UnansweredSearches unansweredSearches = new UnansweredSearches();
 
     /** Null if the store accepts only one request per batch. */
     private final @Nullable LeaseBatches batches;
@@ -38,6 +39,50 @@ final class BatchSender {
      * reported through the futures of the calls.
      */
     List<SentCall> send(Batch batch) {
+        return sendCalls(batch).stream().map(this::trackSearches).toList();
+    }
+
+    /** Records a search that fails, and extends the release that follows it to all permits. */
+    private SentCall trackSearches(SentCall sent) {
+        StoreCall call = sent.call();
+        Permit first = call.kind == StoreCall.Kind.ACQUIRE ? call.request().permit() : null;
+        if (first != null) {
+            return new SentCall(call, sent.response().whenComplete((answer, failure) -> {
+                if (failure != null) {
+                    unansweredSearches.add(first, call.ticket);
+                }
+            }));
+        }
+        List<LeaseRelease> others = call.kind == StoreCall.Kind.RELEASE
+                ? unansweredSearches.otherPermits(call.resource, call.ticket)
+                : List.of();
+        if (others.isEmpty()) {
+            return sent;
+        }
+        // Only after the first release, so that a store that is down gets no further requests
+        return new SentCall(
+                call,
+                sent.response().thenCompose(released -> releaseAll(others)).thenApply(released -> {
+                    unansweredSearches.remove(call.resource, call.ticket);
+                    return RELEASED;
+                }));
+    }
+
+    private CompletableFuture<?> releaseAll(List<LeaseRelease> releases) {
+        try {
+            if (batches != null) {
+                return CompletableFuture.allOf(batches.release(releases).toArray(CompletableFuture<?>[]::new));
+            }
+            for (LeaseRelease release : releases) {
+                store.release(release.resource(), release.ticket());
+            }
+            return CompletableFuture.completedFuture(RELEASED);
+        } catch (Exception failure) {
+            return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    private List<SentCall> sendCalls(Batch batch) {
         List<StoreCall> calls = batch.calls();
         try {
             StoreCall reacquisition = isBlocking() ? batch.reacquisition() : null;

@@ -2,7 +2,9 @@ package io.coordination.lock;
 
 import io.coordination.lock.Deadlock.Hold;
 import io.coordination.lock.Deadlock.Wait;
+import io.coordination.lock.internal.ThreadConfinement;
 import io.coordination.runtime.RunningBody;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -19,14 +21,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * Tracks the threads of one manager that hold a lease while they block for another one, and breaks deadlocks among
  * them.
  *
  * <p>If every lease in a cycle is bound to its thread by a {@link LeaseFrame}, the cycle is broken as soon as its last
- * thread blocks. A lease handle without a frame may have been passed to another thread, so a cycle through such a
- * handle is broken only once all its waits have lasted 1.5 s. These are called long waits.
+ * thread blocks. Other cycles are searched once all their waits have lasted 1.5 s; these are called long waits. A lease without a frame may have been passed to another thread, unless it is {@linkplain ThreadConfinement confined}. So a cycle through it is only <em>suspected</em>, and is logged instead of broken.
  *
  * <p>Thread-safe. A registered thread cannot proceed while another thread is searching. This class's lock must be
  * acquired before the lock of a stripe, never after it.
@@ -35,6 +38,14 @@ final class BlockedHolders implements LongWaits {
 
     private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
 
+    /** A certain deadlock between instances is broken before it has been reported this often as a suspected one. */
+    private static final int REPORTS_BEFORE_WARNING = 4;
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
+
+    private final LongWaits suspected = new SuspectedWaits();
+
+    private final WarningRateLimiter warnings;
     private final TimeSource time;
     private final Function<Resource, @Nullable Grant> grantLookup;
     private final Alarm alarm;
@@ -53,6 +64,7 @@ final class BlockedHolders implements LongWaits {
         private final Wait wait;
         private final Waiter waiter;
         private final Consumer<Refusal> refusalCallback;
+        private int suspicions;
 
         private BlockedThread(Wait wait, Waiter waiter, Consumer<Refusal> refusalCallback) {
             this.wait = wait;
@@ -62,7 +74,7 @@ final class BlockedHolders implements LongWaits {
 
         @Override
         public void close() {
-            boolean unused = withLock(() -> remove(this));
+            withLock(() -> remove(this));
         }
     }
 
@@ -73,6 +85,7 @@ final class BlockedHolders implements LongWaits {
      */
     BlockedHolders(TimeSource time, Scheduler scheduler, Function<Resource, @Nullable Grant> grantLookup) {
         this.time = time;
+        this.warnings = new WarningRateLimiter(time);
         this.grantLookup = grantLookup;
         this.alarm = new Alarm(scheduler, this::checkLongWaits);
     }
@@ -105,6 +118,11 @@ final class BlockedHolders implements LongWaits {
     }
 
     @Override
+    public LongWaits suspected() {
+        return suspected;
+    }
+
+    @Override
     public void addListener(Runnable listener) {
         listeners.add(listener);
     }
@@ -116,7 +134,7 @@ final class BlockedHolders implements LongWaits {
 
     @Override
     public List<Hold> findHolds(Resource resource) {
-        return withLock(() -> longWaits.isEmpty() ? List.of() : findLongHolds(resource));
+        return withLock(() -> longWaits.isEmpty() ? List.of() : findCertainHolds(resource));
     }
 
     @Override
@@ -131,7 +149,9 @@ final class BlockedHolders implements LongWaits {
             long due = promoteLongWaits(newLongWaits);
             // Require at least two threads: a thread may wait for its own earlier handle, which another thread will
             // close
-            breakDeadlocks(newLongWaits, this::findLongHolds, 2, refusals);
+            breakDeadlocks(newLongWaits, this::findCertainHolds, 2, refusals);
+            findDeadlocks(newLongWaits, this::findPossibleHolds, 2)
+                    .forEach(deadlock -> refusals.add(() -> warn(deadlock)));
             return due;
         });
         refusals.forEach(Runnable::run);
@@ -167,13 +187,7 @@ final class BlockedHolders implements LongWaits {
         List<Deadlock> found;
         // Search again, because a lease with several holders can be part of several cycles
         do {
-            found = DeadlockSearch.findDeadlocks(startWaits, holdsLookup).stream()
-                    .filter(candidate -> candidate.holds().stream()
-                                    .map(Hold::holder)
-                                    .distinct()
-                                    .count()
-                            >= minThreads)
-                    .toList();
+            found = findDeadlocks(startWaits, holdsLookup, minThreads);
             for (Deadlock deadlock : found) {
                 // Leases and waits can end during a search. If all of them still exist, they existed at the same time.
                 if (deadlock.holds().stream()
@@ -182,6 +196,21 @@ final class BlockedHolders implements LongWaits {
                 }
             }
         } while (!found.isEmpty());
+    }
+
+    private static List<Deadlock> findDeadlocks(
+            List<Wait> startWaits, Function<Resource, List<Hold>> holdsLookup, int minThreads) {
+        return DeadlockSearch.findDeadlocks(startWaits, holdsLookup).stream()
+                .filter(candidate ->
+                        candidate.holds().stream().map(Hold::holder).distinct().count() >= minThreads)
+                .toList();
+    }
+
+    private void warn(Deadlock deadlock) {
+        log.atLevel(warnings.tryAcquire() ? Level.WARN : Level.DEBUG)
+                .log(
+                        "These threads may be in a deadlock: {}. They keep waiting, because a lease from acquire may have been passed to another thread. If it has not, take the locks in one call or in the same order everywhere. With run, call or lease.enter(), such a deadlock is broken.",
+                        deadlock);
     }
 
     /**
@@ -207,11 +236,17 @@ final class BlockedHolders implements LongWaits {
                 : findBlockedHolds(resource, grant.frames().holders());
     }
 
-    private List<Hold> findLongHolds(Resource resource) {
+    private List<Hold> findCertainHolds(Resource resource) {
         Grant grant = findValidGrant(resource);
-        if (grant == null) {
-            return List.of();
-        }
+        return grant == null || (grant.isFrameless && !grant.isConfined) ? List.of() : findLongHolds(resource, grant);
+    }
+
+    private List<Hold> findPossibleHolds(Resource resource) {
+        Grant grant = findValidGrant(resource);
+        return grant == null ? List.of() : findLongHolds(resource, grant);
+    }
+
+    private List<Hold> findLongHolds(Resource resource, Grant grant) {
         List<Thread> threads = grant.isFrameless
                 ? List.of(Objects.requireNonNull(grant.waiter.thread))
                 : grant.frames().holders();
@@ -242,6 +277,34 @@ final class BlockedHolders implements LongWaits {
             return action.get();
         } finally {
             lock.unlock();
+        }
+    }
+
+    private final class SuspectedWaits implements LongWaits {
+        @Override
+        public void addListener(Runnable listener) {
+            listeners.add(listener);
+        }
+
+        @Override
+        public List<Wait> list() {
+            return BlockedHolders.this.list();
+        }
+
+        @Override
+        public List<Hold> findHolds(Resource resource) {
+            return withLock(() -> longWaits.isEmpty() ? List.of() : findPossibleHolds(resource));
+        }
+
+        @Override
+        public void abortVictim(Deadlock deadlock) {
+            boolean isDue = withLock(() -> {
+                BlockedThread victim = longWaits.get(deadlock.victim());
+                return victim != null && ++victim.suspicions == REPORTS_BEFORE_WARNING;
+            });
+            if (isDue) {
+                warn(deadlock);
+            }
         }
     }
 }

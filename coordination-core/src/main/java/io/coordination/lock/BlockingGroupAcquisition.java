@@ -23,7 +23,7 @@ final class BlockingGroupAcquisition {
             return group.finish();
         } catch (InterruptedException interrupted) {
             LeaseLostException lost = group.leaseLoss();
-            Lease unused = group.releaseAll();
+            group.releaseAll();
             if (lost != null) {
                 throw lost;
             }

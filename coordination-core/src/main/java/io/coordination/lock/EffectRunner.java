@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.PermanentFailure;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Moment;
@@ -95,6 +96,10 @@ final class EffectRunner {
         // Always run a step, even if no waiter is left here, because a late grant must be released.
         stripeResolver.apply(request.resource()).step(request.resource(), (lock, now) -> {
             lock.onAcquireResponse(request, response, now);
+            if (response instanceof AcquireAnswer.Unknown unknown && unknown.cause() instanceof PermanentFailure) {
+                Refusal refusal = Refusal.storeUnavailable(unknown.cause());
+                List.copyOf(lock.waiters.queue).forEach(waiter -> lock.refuse(waiter, refusal, now));
+            }
             return lock;
         });
     }

@@ -54,6 +54,9 @@ final class Grant implements WaitOutcome {
      */
     boolean isFrameless;
 
+    /** Whether a frameless lease is known to stay with its thread. */
+    boolean isConfined;
+
     /** Created lazily when the deadlock search first needs it. */
     private @Nullable GrantFrames frames;
 

@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.ThreadConfinement;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * the same grant, and closing the last handle releases the lock. Changes run as steps of the resource's
  * {@link ResourceLock} state machine, under the lock of its {@link Stripe}.
  */
-final class LeaseHandle implements Lease {
+final class LeaseHandle implements Lease, ThreadConfinement {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -315,6 +316,11 @@ final class LeaseHandle implements Lease {
         if (isFenced()) {
             manager.frames.addFrameless(this);
         }
+    }
+
+    @Override
+    public void confineToThread() {
+        grant.isConfined = true;
     }
 
     /** Returns true if this call closed the last handle of the grant. */

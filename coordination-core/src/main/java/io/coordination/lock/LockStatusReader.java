@@ -41,7 +41,7 @@ record LockStatusReader(
         long now = time.nanos();
         Function<Waiter, Acquisition> toAcquisition = waiter -> new Acquisition(
                 waiter.holder, waiter.thread, false, Duration.ofNanos(Math.max(0, now - waiter.startedAt.nanos())));
-        Object unused = stripes.apply(resource).read(resource, lock -> {
+        stripes.apply(resource).read(resource, lock -> {
             Grant grant = lock.held();
             if (grant != null && !grant.hasEnded() && maximum > 0) {
                 Duration heldFor = Duration.ofNanos(Math.max(0, now - grant.grantedAt.nanos()));

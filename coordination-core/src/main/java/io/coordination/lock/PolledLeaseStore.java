@@ -2,8 +2,8 @@ package io.coordination.lock;
 
 import io.coordination.Internal;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
-import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,7 +31,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
-    private static final long POLL_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * The wait that is reported instead of zero for a busy lock. A successful poll triggers the next attempt earlier.
@@ -43,9 +41,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private final BlockingLeaseStore store;
     private final Look freeLockQuery;
     private final SharedWakeUps wakeUps;
-    private final TimeSource time;
-    private final Alarm alarm;
-    private final Executor worker;
+    private final SerialTask polling;
 
     /** The ticket of the latest rejected attempt for each resource. */
     private final Map<Resource, Ticket> awaited = new ConcurrentHashMap<>();
@@ -76,12 +72,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         this.store = store;
         this.freeLockQuery = freeLockQuery;
         this.wakeUps = wakeUps;
-        this.time = time;
-        this.worker = Workers.onDemand(name);
-        this.alarm = new Alarm(scheduler, () -> {
-            worker.execute(this::poll);
-            return Alarm.NEVER;
-        });
+        this.polling = new SerialTask("Polling for free locks", this::poll, Workers.onDemand(name), time, scheduler);
     }
 
     @Override
@@ -92,7 +83,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private AcquireAnswer track(LeaseRequest request, AcquireAnswer answer) {
         if (answer instanceof AcquireAnswer.Busy busy) {
             awaited.put(request.resource(), request.ticket());
-            alarm.ringNoLaterThan(time.nanos() + POLL_INTERVAL_NANOS);
+            polling.requestAfter(POLL_INTERVAL);
             return busy.remaining().isZero()
                     ? new AcquireAnswer.Busy(FALLBACK_WAIT, busy.holder(), busy.elsewhere())
                     : busy;
@@ -135,7 +126,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     @Override
     public void close() {
-        alarm.close();
+        polling.cancel();
     }
 
     private void poll() {
@@ -149,7 +140,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
             log.debug("Polling for free locks failed; retrying in one second", e);
         }
         if (!awaited.isEmpty()) {
-            alarm.ringNoLaterThan(time.nanos() + POLL_INTERVAL_NANOS);
+            polling.requestAfter(POLL_INTERVAL);
         }
     }
 

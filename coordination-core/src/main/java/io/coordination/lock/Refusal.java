@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import io.coordination.lock.LockNotAcquiredException.Reason;
+import io.coordination.lock.internal.PermanentFailure;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ record Refusal(
                     + ". This caller was refused so that the others can proceed."
                     + " Take the locks in one call (repeat @WithLock, or use runAll), or in the same order"
                     + " everywhere.";
+        }
+        if (cause instanceof PermanentFailure) {
+            return notAcquired + ", and nothing is held. " + cause.getMessage();
         }
         if (bottleneck != null) {
             return notAcquired + " within " + waited.toMillis() + " ms, and nothing is held. " + bottleneck;

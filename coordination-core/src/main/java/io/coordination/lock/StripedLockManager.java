@@ -303,7 +303,7 @@ final class StripedLockManager implements DistributedLockManager {
         try {
             if (waiter.isFirstBehindHolder && !waiter.isDone()) {
                 // The holder is likely to be about to hand over.
-                boolean unused = BriefSpin.until(waiter::isDone);
+                BriefSpin.until(waiter::isDone);
             }
             if (waiter.isDone() || waiter.isSingleAttempt() || !frames.mayHoldLease()) {
                 return guardedLeases.awaitOutcome(waiter, refuse);

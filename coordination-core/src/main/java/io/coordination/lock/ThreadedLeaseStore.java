@@ -142,7 +142,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         } catch (ExecutionException failed) {
             problem = failed.getCause();
         } catch (TimeoutException timedOut) {
-            Throwable unused = recordTimeout();
+            recordTimeout();
         } catch (RejectedExecutionException closed) {
             problem = closed;
         } catch (InterruptedException interrupted) {

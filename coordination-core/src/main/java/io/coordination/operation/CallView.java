@@ -53,7 +53,7 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
 
     @Override
     public void markAsRollback() {
-        boolean unused = call.owner.withLock(() -> call.isRollback = true);
+        call.owner.withLock(() -> call.isRollback = true);
     }
 
     @Override

@@ -33,7 +33,7 @@ final class CallingThreadRegistry {
     /** Enlists an operation whose body is about to run in the calling thread's transaction, if there is one. */
     void joinTransaction(OperationCall<?> call, Consumer<Boolean> onCompletion) {
         Runnable unregister = call.surrounding.transactions().join(committed -> {
-            Object unused = leaveTransaction(call);
+            leaveTransaction(call);
             onCompletion.accept(committed);
         });
         if (unregister == null) {
@@ -104,7 +104,7 @@ final class CallingThreadRegistry {
         if (enclosing != null || caller == null) {
             return enclosing;
         }
-        boolean unused = recordWait(target);
+        recordWait(target);
         // The target may need a key that this thread holds until its transaction completes
         return stepLock.runLocked(() -> {
             if (target.caller == caller && target.requireRun().awaitsTransaction()) {

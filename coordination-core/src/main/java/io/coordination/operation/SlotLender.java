@@ -84,7 +84,7 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
             if (condition.getAsBoolean()) {
                 return null;
             }
-            boolean unused = threads.recordWait(lender);
+            threads.recordWait(lender);
             WaitResolution resolution = stepLock.lifecycle.scheduler.resolveWait(lender, wait);
             if (resolution instanceof WaitResolution.Deadlock deadlock) {
                 throw new OperationDeadlockException(deadlock.path());

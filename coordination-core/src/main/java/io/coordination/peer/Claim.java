@@ -150,7 +150,7 @@ final class Claim {
 
     void onStale(Vote vote, Stale response, Moment now) {
         if (!isHeld() && response.echo().nanos() > lastReleaseStamp) {
-            vote.answered = true;
+            vote.hasResponded = true;
             if (response.standing().floor() >= tokenBase) {
                 tokenBase = nextTokenBase(now);
                 requestFromAll(now);
@@ -208,7 +208,7 @@ final class Claim {
      * its voter must not have restarted since.
      */
     boolean isValidGrant(Vote vote) {
-        Moment requestStamp = vote.echo;
+        Moment requestStamp = vote.grantedFrom;
         return requestStamp != null
                 && requestStamp.nanos() > lastReleaseStamp
                 && requestStamp.nanos() >= vote.yieldedAt
@@ -220,7 +220,9 @@ final class Claim {
                 && grant.echo().nanos() > lastReleaseStamp
                 && grant.echo().nanos() >= vote.yieldedAt
                 && grant.echo().nanos() <= requests.lastStamp
-                && (vote.echo == null || vote.echo.nanos() < grant.echo().nanos() || vote.incarnation < incarnation);
+                && (vote.grantedFrom == null
+                        || vote.grantedFrom.nanos() < grant.echo().nanos()
+                        || vote.incarnation < incarnation);
     }
 
     /**
@@ -311,7 +313,7 @@ final class Claim {
      */
     void retry(Moment now) {
         if (isHeld()) {
-            sendRequest(vote -> vote.echo == null || vote.echo.nanos() < renewStamp, now);
+            sendRequest(vote -> vote.grantedFrom == null || vote.grantedFrom.nanos() < renewStamp, now);
         } else {
             // Request grants again if they are too old or have different token bases.
             boolean hasQuorum = votes.count(this::isValidGrant) >= quorum();
@@ -334,7 +336,7 @@ final class Claim {
     }
 
     private boolean needsRetry() {
-        return isHeld() || votes.count(vote -> vote.answered) < votes.size() || votes.count(this::isValidGrant) > 0;
+        return isHeld() || votes.count(vote -> vote.hasResponded) < votes.size() || votes.count(this::isValidGrant) > 0;
     }
 
     private Ask createAsk(Moment stamp, boolean yield) {

@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -30,6 +32,11 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
 
     private static final String CEILING_FILE = "token-ceiling";
     private static final String INCARNATION_FILE = "incarnation";
+
+    /**
+     * Channels of lock files that another owner in this JVM has locked. They are never closed, because on POSIX systems that would release the lock of that owner.
+     */
+    private static final Queue<FileChannel> REJECTED_CHANNELS = new ConcurrentLinkedQueue<>();
 
     private final Path directory;
     private final String nodeId;
@@ -120,7 +127,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             }
             file.close();
         } catch (OverlappingFileLockException inThisJvm) {
-            closeAfterFailure(file, inThisJvm);
+            REJECTED_CHANNELS.add(file);
         } catch (IOException failure) {
             closeAfterFailure(file, failure);
             throw unusableException("it cannot be locked: " + failure, failure);

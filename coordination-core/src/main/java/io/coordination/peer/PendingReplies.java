@@ -92,16 +92,16 @@ final class PendingReplies {
 
     private void decideAcquisition(Moment now) {
         long waited = now.nanos() - calledAt;
-        boolean isBehindEarlier = claim.votes.count(vote -> vote.queued && vote.behindEarlier) > 0;
+        boolean isBehindEarlier = claim.votes.count(vote -> vote.isQueued && vote.isBehindEarlierTicket) > 0;
         if (isBlocked()
                 && ((isBehindEarlier && isBlockedByOneHolder())
                         || waited >= claim.times().retry())) {
             respondBusy(now);
         } else if (waited >= PeerTimes.MAX_BACKOFF_FACTOR * claim.times().retry()) {
-            if (claim.votes.count(vote -> vote.answered) >= claim.quorum()) {
+            if (claim.votes.count(vote -> vote.hasResponded) >= claim.quorum()) {
                 respondBusy(now);
             } else {
-                completeAcquisition(new AcquireAnswer.Unknown(createNoMajorityException(vote -> vote.answered)));
+                completeAcquisition(new AcquireAnswer.Unknown(createNoMajorityException(vote -> vote.hasResponded)));
             }
         }
     }
@@ -113,8 +113,8 @@ final class PendingReplies {
             completeRenewal(new RenewAnswer.Renewed(validFrom, hasOtherWaiters()));
         } else if (now.nanos() - calledAt
                 >= PeerTimes.MAX_BACKOFF_FACTOR * claim.times().retry()) {
-            completeRenewal(new RenewAnswer.Unknown(
-                    createNoMajorityException(vote -> vote.echo != null && vote.echo.nanos() >= renewalStamp)));
+            completeRenewal(new RenewAnswer.Unknown(createNoMajorityException(
+                    vote -> vote.grantedFrom != null && vote.grantedFrom.nanos() >= renewalStamp)));
         }
     }
 
@@ -124,14 +124,14 @@ final class PendingReplies {
      */
     private void respondBusy(Moment now) {
         long[] freeAt = claim.votes.stream()
-                .filter(vote -> vote.queued)
+                .filter(vote -> vote.isQueued)
                 .mapToLong(vote -> vote.freeAt)
                 .sorted()
                 .toArray();
         int missing = Math.max(1, claim.quorum() - claim.votes.count(claim::isValidGrant));
         long retryAt = freeAt.length == 0 ? now.nanos() : freeAt[Math.min(missing, freeAt.length) - 1];
         String holder = claim.votes.stream()
-                .filter(vote -> vote.queued && vote.holder != null)
+                .filter(vote -> vote.isQueued && vote.holder != null)
                 .findFirst()
                 .map(vote -> String.valueOf(vote.holder))
                 .orElse(null);
@@ -157,7 +157,7 @@ final class PendingReplies {
     }
 
     private boolean isBlocked() {
-        return claim.votes.count(vote -> vote.queued)
+        return claim.votes.count(vote -> vote.isQueued)
                 >= claim.requests.context.group().blockingMinoritySize();
     }
 
@@ -170,7 +170,7 @@ final class PendingReplies {
         for (Vote candidate : claim.votes) {
             ProcessId holder = candidate.holder;
             if (holder != null
-                    && claim.votes.count(vote -> vote.queued && holder.equals(vote.holder)) >= blockingSize) {
+                    && claim.votes.count(vote -> vote.isQueued && holder.equals(vote.holder)) >= blockingSize) {
                 return true;
             }
         }

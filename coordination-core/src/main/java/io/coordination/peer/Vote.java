@@ -16,7 +16,7 @@ final class Vote {
      * measured from this time.
      */
     @Nullable
-    Moment echo;
+    Moment grantedFrom;
 
     long incarnation;
     long tokenBase;
@@ -27,11 +27,11 @@ final class Vote {
     long yieldedAt = Long.MIN_VALUE;
 
     boolean hasOtherWaiters;
-    boolean answered;
-    boolean queued;
+    boolean hasResponded;
+    boolean isQueued;
 
     /** While queued, whether an earlier ticket holds or awaits the lease at this voter. */
-    boolean behindEarlier;
+    boolean isBehindEarlierTicket;
 
     @Nullable
     ProcessId holder;
@@ -44,25 +44,25 @@ final class Vote {
     }
 
     void onGranted(Grant grant, long voterIncarnation) {
-        answered = true;
-        queued = false;
-        behindEarlier = false;
-        echo = grant.echo();
+        hasResponded = true;
+        isQueued = false;
+        isBehindEarlierTicket = false;
+        grantedFrom = grant.echo();
         incarnation = voterIncarnation;
         tokenBase = grant.base();
         hasOtherWaiters = grant.othersWait();
     }
 
     void onQueued(Queued response, Moment now) {
-        answered = true;
-        queued = true;
-        behindEarlier = response.behindEarlier();
+        hasResponded = true;
+        isQueued = true;
+        isBehindEarlierTicket = response.behindEarlier();
         holder = response.holder();
         freeAt = now.nanos() + response.remaining().toNanos();
     }
 
     void onYielded(Moment stamp) {
         yieldedAt = stamp.nanos();
-        echo = null;
+        grantedFrom = null;
     }
 }

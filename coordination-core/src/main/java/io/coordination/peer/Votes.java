@@ -40,7 +40,7 @@ final class Votes implements Iterable<Vote> {
     List<Moment> grantStamps(Predicate<Vote> filter) {
         List<Moment> newestFirst = new ArrayList<>(votes.size());
         for (Vote vote : votes) {
-            Moment echo = vote.echo;
+            Moment echo = vote.grantedFrom;
             if (echo != null && filter.test(vote)) {
                 int index = newestFirst.size();
                 while (index > 0 && newestFirst.get(index - 1).nanos() < echo.nanos()) {

@@ -87,7 +87,7 @@ public final class PeerJobStore implements JobStore {
                 (to, message) -> getOrCreateOutgoingQueue(to).add(message));
         this.stepper = new Stepper(time, scheduler, this::tickAndFlush);
         channel.receive(DESTINATION, this::onMessage);
-        var unused = channel.watch(this::onMemberChanged);
+        channel.watch(this::onMemberChanged);
     }
 
     @Override

@@ -31,6 +31,7 @@ public final class SerialTask {
     private boolean isRunning;
     private boolean isStopped;
     private long timerAt = Alarm.NEVER;
+    private Scheduler.@Nullable Scheduled timer;
 
     /**
      * Creates a task.
@@ -43,6 +44,12 @@ public final class SerialTask {
         this.time = time;
         this.scheduler = scheduler;
         this.outage = new Outage(name);
+    }
+
+    /** {@return a task with a thread and a timer of its own, which exist only while they are needed} */
+    public static SerialTask standalone(String name, String threadName, Runnable task) {
+        TimeSource time = new SystemTimeSource();
+        return new SerialTask(name, task, Workers.onDemand(threadName), time, new SystemScheduler(time));
     }
 
     /** Requests a run without blocking. */
@@ -73,7 +80,12 @@ public final class SerialTask {
             }
             timerAt = dueAt;
         }
-        Object unused = scheduler.at(dueAt, () -> onTimer(dueAt));
+        Scheduler.Scheduled scheduled = scheduler.at(dueAt, () -> onTimer(dueAt));
+        synchronized (this) {
+            if (timerAt == dueAt) {
+                timer = scheduled;
+            }
+        }
     }
 
     private void onTimer(long dueAt) {
@@ -126,6 +138,20 @@ public final class SerialTask {
         }
         completeIfStopped();
         return completion;
+    }
+
+    /** Like {@link #stop}, without waiting for the current run. Also drops a delayed request, so that its timer thread can end. */
+    public void cancel() {
+        var unused = stop();
+        Scheduler.Scheduled scheduled;
+        synchronized (this) {
+            scheduled = timer;
+            timer = null;
+            timerAt = Alarm.NEVER;
+        }
+        if (scheduled != null) {
+            scheduled.cancel();
+        }
     }
 
     /** Starts accepting requests again. */

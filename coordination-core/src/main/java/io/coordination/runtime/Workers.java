@@ -12,8 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Creates executors with daemon threads that terminate a few seconds after their last task. Thread names end with a
- * number.
+ * Creates executors with daemon threads that terminate a few seconds after their last task. Thread names end with a number. No thread inherits thread-locals, because it would keep the tenant or the user of the caller that happened to start it.
  *
  * @hidden
  */
@@ -57,14 +56,35 @@ public final class Workers {
         return daemonThreadFactory(() -> name + "-" + number.incrementAndGet());
     }
 
-    /**
-     * Creates threads with the calling thread's context class loader, regardless of which thread later triggers their
-     * creation.
-     */
+    /** {@return a daemon thread that has not been started} */
+    public static Thread newThread(String name, Runnable task) {
+        return daemonThreadFactory(() -> name).newThread(task);
+    }
+
+    /** {@return an executor that starts a virtual thread for each task} Needs Java 21. */
+    public static Executor virtual(String prefix) {
+        try {
+            Class<?> type = Class.forName("java.lang.Thread$Builder");
+            Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
+            type.getMethod("name", String.class, long.class).invoke(builder, prefix, 0L);
+            type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, false);
+            ThreadFactory factory = (ThreadFactory) type.getMethod("factory").invoke(builder);
+            ClassLoader loader = Thread.currentThread().getContextClassLoader();
+            return task -> {
+                Thread thread = factory.newThread(task);
+                thread.setContextClassLoader(loader);
+                thread.start();
+            };
+        } catch (ReflectiveOperationException unsupported) {
+            throw new IllegalStateException("Virtual threads need Java 21 or newer.", unsupported);
+        }
+    }
+
+    /** Creates threads with the calling thread's context class loader, regardless of which thread later triggers their creation. */
     static ThreadFactory daemonThreadFactory(Supplier<String> nameSupplier) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         return task -> {
-            Thread thread = new Thread(task, nameSupplier.get());
+            Thread thread = new Thread(null, task, nameSupplier.get(), 0, false);
             thread.setDaemon(true);
             thread.setContextClassLoader(loader);
             return thread;

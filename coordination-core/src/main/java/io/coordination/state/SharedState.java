@@ -176,7 +176,7 @@ final class SharedState<S, E> {
         long version = lastKnownState.version();
         try {
             if (pending() != null) {
-                Object unused = load();
+                load();
             }
         } catch (RuntimeException unavailable) {
             return new WriteOutcome(TransitionStatus.REJECTED, unavailable);

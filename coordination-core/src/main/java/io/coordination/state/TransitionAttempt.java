@@ -146,7 +146,7 @@ final class TransitionAttempt<S, E> {
 
     private void undoIfRolledBack(DefaultTransitionContext<S, E> context) {
         if (rollbacks != null && shared != null && shared.isInTransaction()) {
-            Object unused = settings.transactions().join(committed -> {
+            settings.transactions().join(committed -> {
                 if (!committed) {
                     undoLater(context);
                 }

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DataDirectoryTests {
@@ -46,6 +48,19 @@ class DataDirectoryTests {
                     .isInstanceOf(DataDirectoryException.class)
                     .hasMessageContaining("in use by another process of box-a")
                     .hasMessageContaining("coordination.node-id");
+        }
+    }
+
+    /** On POSIX systems, closing any channel of a file releases the locks that the process has on it. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void rejectedOwnerInTheSameJvmLeavesTheDirectoryLocked() throws IOException {
+        try (DataDirectory first = open("box-a")) {
+            assertThat(first.stored()).isZero();
+            assertThatThrownBy(() -> open("box-a")).isInstanceOf(DataDirectoryException.class);
+
+            assertThat(Files.readString(Path.of("/proc/locks")))
+                    .contains(":" + Files.getAttribute(tempDir.resolve("lock"), "unix:ino") + " ");
         }
     }
 

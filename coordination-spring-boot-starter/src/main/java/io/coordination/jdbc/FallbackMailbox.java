@@ -2,7 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.discovery.Mailbox;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.notification.NotificationStatus;
 import io.coordination.jdbc.internal.notification.PostgresMailbox;
@@ -89,7 +89,10 @@ public final class FallbackMailbox implements Mailbox {
         NotificationStatus status = new NotificationStatus(ignored -> {});
         status.markUnavailable("org.postgresql.PGConnection is not on the class path");
         return new FallbackMailbox(
-                new PostgresMailbox(new AutoCommitRunner(dataSource, timeout)), status, table, createTable);
+                new PostgresMailbox(Database.of(dataSource, timeout, Database.Explainer.NONE)),
+                status,
+                table,
+                createTable);
     }
 
     @Override
@@ -164,7 +167,7 @@ public final class FallbackMailbox implements Mailbox {
             notifications.send(Stream.concat(announcements, packets.stream()).toList());
         } catch (DataAccessException failure) {
             // A database that was unavailable at startup may turn out not to be PostgreSQL
-            canNotify = !SqlErrors.isTableUnusable(failure);
+            canNotify = !SqlErrors.isRejected(failure);
             log.debug(
                     "Failed to send notifications; packets reach only instances that read the mailbox table", failure);
         }

@@ -1,8 +1,6 @@
 package io.coordination.jdbc;
 
 import io.coordination.jdbc.internal.schema.TableFormat;
-import io.coordination.lock.Resource;
-import java.util.List;
 
 /**
  * The table of the fencing guard, which stores the highest token seen for each resource.
@@ -18,8 +16,6 @@ public record FenceTable(String name, String application) {
     /** The path of the script in the jar. */
     public static final String SCRIPT = "io/coordination/jdbc/schema.sql";
 
-    public static final List<String> KEY_COLUMNS = List.of("lock_name", "lock_key");
-
     public FenceTable {
         TableFormat.requireValidName(name, "a fence");
     }
@@ -27,9 +23,5 @@ public record FenceTable(String name, String application) {
     /** Creates a table definition whose tokens are shared by all applications. */
     public FenceTable(String name) {
         this(name, "");
-    }
-
-    public static List<String> key(Resource resource) {
-        return List.of(resource.name(), resource.key());
     }
 }

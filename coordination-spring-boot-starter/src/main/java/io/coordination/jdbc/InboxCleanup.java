@@ -137,7 +137,7 @@ public final class InboxCleanup {
     }
 
     private static void renew(LastUseRows table, LastUse use) {
-        boolean unused = table.record(Objects.requireNonNull(use.row()).id(), use.kind());
+        table.record(Objects.requireNonNull(use.row()).id(), use.kind());
     }
 
     private Stream<ProcessId> processes() {

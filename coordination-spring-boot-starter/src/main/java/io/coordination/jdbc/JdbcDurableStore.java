@@ -2,8 +2,12 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.durable.DurableStore;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
-import io.coordination.jdbc.internal.dialect.Catalog;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.connection.Timeouts;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.topic.DurableTables;
 import io.coordination.jdbc.internal.topic.HeadersColumn;
 import io.coordination.jdbc.internal.topic.JdbcCursors;
@@ -11,11 +15,14 @@ import io.coordination.jdbc.internal.topic.JdbcDeadLetters;
 import io.coordination.jdbc.internal.topic.JdbcDeliveries;
 import io.coordination.jdbc.internal.topic.JdbcListenerTypes;
 import io.coordination.jdbc.internal.topic.JdbcTopicLog;
+import io.coordination.jdbc.internal.topic.OutboxWriter;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
@@ -33,8 +40,10 @@ public final class JdbcDurableStore implements AutoCloseable {
     /** The classpath location of the script that creates the tables. */
     public static final String SCRIPT = "io/coordination/jdbc/durable.sql";
 
-    private final JdbcOutbox outbox;
-    private final DedicatedConnections connections;
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    private final OutboxWriter outbox;
+    private final OwnConnections connections;
     private final DurableTables tables;
     private final DurableStore store;
 
@@ -47,14 +56,22 @@ public final class JdbcDurableStore implements AutoCloseable {
      */
     public JdbcDurableStore(
             JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactionManager) {
-        this.outbox = outbox;
-        DataSource dataSource = outbox.transaction.dataSource();
-        connections = DedicatedConnections.forMessages(dataSource, outbox.table);
-        tables = new DurableTables(outbox.table, cluster, dataSource, connections);
+        this.outbox = outbox.writer;
+        OutboxWriter writer = outbox.writer;
+        DataSource dataSource = writer.transaction.dataSource();
+        // Only at info level, because an exhausted pool merely delays messages
+        connections = new OwnConnections(
+                dataSource,
+                writer.table.name(),
+                Dialect::idleTransactionTimeout,
+                reason -> log.info(
+                        "Durable topics cannot open dedicated connections and use the application's pool instead: {}.",
+                        reason));
+        tables = new DurableTables(writer.table, cluster, dataSource, connections);
         store = new DurableStore(
-                new JdbcTopicLog(tables, outbox),
+                new JdbcTopicLog(tables, writer),
                 new JdbcCursors(tables),
-                new JdbcDeliveries(tables, outbox.transaction, transactionManager),
+                new JdbcDeliveries(tables, writer.transaction, transactionManager),
                 new JdbcDeadLetters(tables),
                 new JdbcListenerTypes(tables));
     }
@@ -87,14 +104,13 @@ public final class JdbcDurableStore implements AutoCloseable {
      * the pool.
      */
     public static Set<String> findTopicsWithListeners(DataSource dataSource, OutboxTable table, String cluster) {
-        String cursors = table.name() + "_cursor";
-        return new AutoCommitRunner(dataSource, NetworkTimeout.DEFAULT_TIMEOUT)
-                .run(jdbc -> !Catalog.hasTable(jdbc, cursors)
-                        ? Set.of()
-                        : Set.copyOf(jdbc.queryForList(
-                                "select topic from " + cursors + " where scope_id = ? and kind in ('ONCE', 'EACH')",
-                                String.class,
-                                DurableTables.scopeOf(table, cluster))));
+        TableSet tables = new TableSet(Feature.TOPICS, table.name());
+        Database database = tables.in(dataSource, Timeouts.DEFAULT_TIMEOUT);
+        String query = "select topic from " + table.name() + "_cursor where scope_id = ? and kind in ('ONCE', 'EACH')";
+        return tables.exists(database)
+                ? Set.copyOf(database.call(
+                        jdbc -> jdbc.queryForList(query, String.class, DurableTables.scopeOf(table, cluster))))
+                : Set.of();
     }
 
     /** {@return the store interfaces backed by these tables} */

@@ -1,9 +1,11 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.fence.FenceRows;
 import io.coordination.jdbc.internal.fence.HighWaterMarks;
 import io.coordination.jdbc.internal.fence.JdbcFenceStore;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.transaction.FenceStore;
 import io.coordination.lock.Fence;
@@ -66,9 +68,9 @@ public final class JdbcFencingGuard implements Fence {
      */
     public JdbcFencingGuard(Collection<DataSource> dataSources, FenceTable table) {
         HighWaterMarks.Layout layout = new HighWaterMarks.Layout(
-                new FeatureTables(table.name(), FenceTable.DEFAULT_NAME),
+                new TableSet(Feature.FENCE, table.name()),
                 table.application(),
-                FenceTable.KEY_COLUMNS,
+                FenceRows.KEY_COLUMNS,
                 "token",
                 "<=",
                 "guard",
@@ -96,7 +98,7 @@ public final class JdbcFencingGuard implements Fence {
      */
     public void check(Resource resource, FencingToken token) {
         HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(tokenTables);
-        HighWaterMarkUpdate update = marks.raise(FenceTable.key(resource), token.value(), errorPrefix(resource));
+        HighWaterMarkUpdate update = marks.raise(FenceRows.key(resource), token.value(), errorPrefix(resource));
         if (update == null) {
             throw new StaleTokenException(resource, token);
         }
@@ -114,7 +116,7 @@ public final class JdbcFencingGuard implements Fence {
         for (HighWaterMarks marks : tokenTables) {
             try {
                 marks.raiseInNewTransaction(
-                        FenceTable.key(resource), token.value() + 1, errorPrefix(resource), REVOCATION_TIMEOUT);
+                        FenceRows.key(resource), token.value() + 1, errorPrefix(resource), REVOCATION_TIMEOUT);
             } catch (IllegalStateException missing) {
                 missingTableErrors.add(missing);
             }

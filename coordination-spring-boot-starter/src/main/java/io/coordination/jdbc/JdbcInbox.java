@@ -7,8 +7,10 @@ import io.coordination.causal.Inbox;
 import io.coordination.causal.Inbox.Handling;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.internal.HandlerInvocation;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.fence.HighWaterMarks;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.transaction.ListenerTransaction;
 import java.util.Collection;
@@ -19,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
@@ -93,7 +94,7 @@ public final class JdbcInbox implements Inbox {
         this.transactionManager = transactionManager;
         this.receiver = new ProcessId(receiver, 0).nodeId();
         HighWaterMarks.Layout layout = new HighWaterMarks.Layout(
-                new FeatureTables(table.name(), InboxTable.DEFAULT_NAME),
+                new TableSet(Feature.INBOX, table.name()),
                 "",
                 List.of("receiver", "subscriber", "sender"),
                 "last_number",
@@ -189,7 +190,7 @@ public final class JdbcInbox implements Inbox {
         return usedRows;
     }
 
-    private <T> T runInTransaction(Function<JdbcTemplate, T> statement) {
+    private <T> T runInTransaction(Function<Session, T> statement) {
         return HighWaterMarks.forCurrentTransaction(highWaterMarks).run(statement);
     }
 

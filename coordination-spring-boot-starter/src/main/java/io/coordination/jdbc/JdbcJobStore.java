@@ -1,13 +1,15 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.MissingTableException;
 import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.job.JobStore;
 import io.coordination.job.JobStore.Change;
@@ -28,9 +30,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.DataAccessException;
-import org.springframework.dao.DuplicateKeyException;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 
 /**
@@ -53,17 +52,17 @@ public final class JdbcJobStore implements JobStore {
 
         private static final long serialVersionUID = 1L;
 
-        UnusableTableException(RuntimeException translated) {
-            super(translated.getMessage(), translated.getCause());
+        UnusableTableException(MissingTableException missing) {
+            super(missing.getMessage(), missing);
         }
     }
 
     private static final int MAX_BATCH_SIZE = 256;
     private static final int MAX_NAME_LENGTH = 512;
 
-    private final AutoCommitRunner runner;
+    private final Database database;
     private final JobTable table;
-    private final FeatureTables tables;
+
     private final RequestBatcher<List<Change>, Set<String>> batches =
             new RequestBatcher<>(Workers.onDemand("coordination-jobs-jdbc"), MAX_BATCH_SIZE, this::write);
 
@@ -71,8 +70,8 @@ public final class JdbcJobStore implements JobStore {
 
     /** Creates a store whose calls fail if the database does not respond within {@code timeout}. */
     public JdbcJobStore(DataSource dataSource, JobTable table, Duration timeout) {
-        this.tables = new FeatureTables(table.name(), JobTable.DEFAULT_NAME);
-        this.runner = new AutoCommitRunner(dataSource, timeout, tables);
+
+        this.database = new TableSet(Feature.JOB, table.name()).in(dataSource, timeout);
         this.table = table;
     }
 
@@ -124,7 +123,7 @@ public final class JdbcJobStore implements JobStore {
      * lacks them.
      */
     public void checkWritePrivileges() {
-        int unused = run(jdbc -> jdbc.update("update " + table.name() + " set version = version where id = ''")
+        run(jdbc -> jdbc.update("update " + table.name() + " set version = version where id = ''")
                 + jdbc.update("insert into " + table.name() + " select * from " + table.name() + " where id = ''"));
     }
 
@@ -146,21 +145,16 @@ public final class JdbcJobStore implements JobStore {
                 request.stream().filter(written::contains).map(Change::job).collect(Collectors.toSet());
     }
 
-    private Map<Change, AtomicInteger> write(JdbcTemplate jdbc, List<Change> changes) {
+    private Map<Change, AtomicInteger> write(Session jdbc, List<Change> changes) {
         TableFormat tableFormat = format(jdbc);
         return Statements.runWithoutTransaction(jdbc, Dialect.Commit.DURABLE, statements -> {
             Map<Change, AtomicInteger> counts = new HashMap<>();
             for (Change change : changes) {
-                try {
-                    counts.put(
-                            change,
-                            statements.count(
-                                    change.expected() == 0
-                                            ? insert(tableFormat, change)
-                                            : update(tableFormat, change)));
-                } catch (DuplicateKeyException alreadyInserted) {
-                    counts.put(change, new AtomicInteger());
-                }
+                counts.put(
+                        change,
+                        change.expected() == 0
+                                ? statements.insertIfAbsent(insert(tableFormat, change))
+                                : statements.count(update(tableFormat, change)));
             }
             return counts;
         });
@@ -170,8 +164,7 @@ public final class JdbcJobStore implements JobStore {
         String name = change.job().substring(0, Math.min(change.job().length(), MAX_NAME_LENGTH));
         return new Sql(
                 "insert into " + table.name() + " (id, job_name, version, state, history" + tableFormat.columnSuffix()
-                        + ") values (?, ?, ?, ?, ?" + tableFormat.valueSuffix() + ")"
-                        + tableFormat.dialect().ignoreDuplicateClause(),
+                        + ") values (?, ?, ?, ?, ?" + tableFormat.valueSuffix() + ")",
                 tableFormat.id(List.of(change.job())),
                 tableFormat.replaceUnsupportedCharacters(name),
                 change.next().version(),
@@ -185,17 +178,20 @@ public final class JdbcJobStore implements JobStore {
                 change.next().version(),
                 change.next().state());
         if (!change.history().isEmpty()) {
-            sql.add(", history = left(concat(?, history), " + HISTORY_LENGTH + ")", change.history());
+            sql.add(
+                    ", history = left(concat(" + tableFormat.dialect().textParameter() + ", history), " + HISTORY_LENGTH
+                            + ")",
+                    change.history());
         }
         return sql.add(" where id = ? and version = ?", tableFormat.id(List.of(change.job())), change.expected());
     }
 
-    private Map<String, String> jobNamesById(JdbcTemplate jdbc, List<String> jobs) {
+    private Map<String, String> jobNamesById(Session jdbc, List<String> jobs) {
         TableFormat tableFormat = format(jdbc);
         return jobs.stream().collect(Collectors.toMap(job -> tableFormat.id(List.of(job)), job -> job));
     }
 
-    private TableFormat format(JdbcTemplate jdbc) {
+    private TableFormat format(Session jdbc) {
         TableFormat tableFormat = format;
         if (tableFormat == null) {
             jdbc.execute("select id from " + table.name() + " where id = ''");
@@ -205,13 +201,11 @@ public final class JdbcJobStore implements JobStore {
         return tableFormat;
     }
 
-    private <T> T run(Function<JdbcTemplate, T> statements) {
+    private <T> T run(Function<Session, T> statements) {
         try {
-            return runner.run(statements);
-        } catch (DataAccessException failure) {
-            throw SqlErrors.isTableUnusable(failure)
-                    ? new UnusableTableException(tables.translateFailure(failure, ""))
-                    : failure;
+            return database.call(statements);
+        } catch (MissingTableException missing) {
+            throw new UnusableTableException(missing);
         }
     }
 }

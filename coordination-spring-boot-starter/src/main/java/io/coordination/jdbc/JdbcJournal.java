@@ -2,8 +2,12 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
-import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.journal.JournalChanges;
@@ -11,7 +15,8 @@ import io.coordination.jdbc.internal.journal.JournalInserts;
 import io.coordination.jdbc.internal.journal.JournalQueries;
 import io.coordination.jdbc.internal.journal.JournalTables;
 import io.coordination.jdbc.internal.journal.JournalTransaction;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.journal.Change;
@@ -37,7 +42,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -65,7 +69,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private static final int ESCAPE_FACTOR = 3;
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private final DedicatedConnections connections;
+    private final OwnConnections connections;
     private final CallersTransaction transaction;
 
     private final JournalTables tables;
@@ -102,9 +106,15 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         if (transactions instanceof ConfigurableTransactionManager configurable) {
             TransactionTracker.attachTo(configurable);
         }
-        connections = DedicatedConnections.forOperations(dataSource, table);
-        transaction = new CallersTransaction(dataSource, FeatureTables.of(table));
-        tables = new JournalTables(table, nodeId, connections);
+        connections = new OwnConnections(
+                dataSource,
+                table.name(),
+                Dialect::idleTransactionTimeout,
+                reason -> log.warn(
+                        "Durable operations cannot open dedicated connections and use the application's pool instead: {}. While that pool is exhausted, no durable operation can start. Make the pool larger than the number of concurrent transactions.",
+                        reason));
+        transaction = new CallersTransaction(dataSource, new TableSet(Feature.OPERATION, table.name()));
+        tables = new JournalTables(table, nodeId, set -> new Database(connections, JournalTables.TIMEOUT, set));
         inserts = new JournalInserts(tables);
         changes = new JournalChanges(tables, settings.retention());
         queries = new JournalQueries(tables);
@@ -151,13 +161,13 @@ public final class JdbcJournal implements Journal, AutoCloseable {
      * journal, and blocks for a connection of the pool.
      */
     public static Map<String, Long> findAbandoned(DataSource dataSource, JournalTable table) {
-        JournalTables tables = new JournalTables(table, "", dataSource);
+        JournalTables tables = new JournalTables(table, "", set -> set.in(dataSource, JournalTables.TIMEOUT));
         return new JournalQueries(tables).countAbandoned();
     }
 
     @Override
     public void renew(String owner, Duration lease) {
-        boolean unused = renewals.send(Map.entry(owner, lease));
+        renewals.send(Map.entry(owner, lease));
     }
 
     @Override
@@ -185,7 +195,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     @Override
     public boolean isEnding(String stepId) {
         try {
-            boolean unused = commitProbes.send(stepId);
+            commitProbes.send(stepId);
             return false;
         } catch (DataAccessException failure) {
             if (SqlErrors.isLockConflict(failure)) {
@@ -200,7 +210,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         return JournalTransaction.current(transaction, inserts, this::isReachedBy);
     }
 
-    private boolean isReachedBy(JdbcTemplate caller) {
+    private boolean isReachedBy(Session caller) {
         boolean isReached = tables.location.isReachedBy(caller);
         if (!isReached && hasWarned.compareAndSet(false, true)) {
             log.warn(
@@ -239,7 +249,9 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     @Override
     public void write(List<Change> stepChanges) {
-        boolean unused = stepChanges.isEmpty() || writes.send(stepChanges);
+        if (!stepChanges.isEmpty()) {
+            writes.send(stepChanges);
+        }
     }
 
     @Override

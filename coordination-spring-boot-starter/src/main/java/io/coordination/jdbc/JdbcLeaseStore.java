@@ -1,15 +1,19 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
-import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
-import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.Internal;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.lock.FailureIsolation;
 import io.coordination.jdbc.internal.lock.LeaseProtocol;
 import io.coordination.jdbc.internal.lock.LockRows;
 import io.coordination.jdbc.internal.lock.PermitSearch;
 import io.coordination.jdbc.internal.lock.WakeUp;
 import io.coordination.jdbc.internal.lock.WakeUpEncryption;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.RowSweep;
+import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.schema.TableStatus;
 import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.BlockingLeaseStore;
@@ -39,15 +43,13 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Stores leases in a PostgreSQL, MariaDB, MySQL or H2 database. A single statement acquires or releases any number of
  * leases, outside the caller's transaction. Only the database clock is used, so it must be about the same after a
  * failover. Give the store its own data source, so that it never waits for the application's pool.
  *
- * <p>The row of a released lock is kept for a day, and the next token of that lock is higher. If there is no row,
+ * <p>The row of a released lock is kept for some time, and the next token of that lock is higher. If there is no row,
  * tokens start at the current time; see {@link #sweep}.
  *
  * <p>Thread-safe. A call blocks until a connection is available and the database has responded. Statements are retried
@@ -55,10 +57,9 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  */
 public final class JdbcLeaseStore implements BlockingLeaseStore {
 
-    private static final int SWEEP_BATCH_SIZE = 500;
-
-    private final AutoCommitRunner runner;
+    private final Database database;
     private final LockTable table;
+    private final TableSet tables;
     private final @Nullable SharedWakeUps wakeUps;
 
     /** Null unless third parties can read the wake-up notifications. */
@@ -75,7 +76,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @param wakeUps notifies waiters of a release, or {@code null} if waiters must poll
      */
     public JdbcLeaseStore(DataSource dataSource, LockTable table, Duration timeout, @Nullable SharedWakeUps wakeUps) {
-        this.runner = new AutoCommitRunner(dataSource, timeout, FeatureTables.of(table));
+        this.tables = new TableSet(Feature.LOCK, table.name());
+        this.database = tables.in(dataSource, timeout);
         this.table = table;
         this.wakeUps = wakeUps;
         this.encryption = wakeUps != null && wakeUps.isExposed() ? WakeUpEncryption.of(table, wakeUps) : null;
@@ -89,11 +91,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @throws SQLException if the database does not respond
      */
     public static void checkDatabase(Connection connection) throws SQLException {
-        JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-        Object unused = NetworkTimeout.runWithTimeout(connection, () -> {
-            Dialect.of(jdbc).requireLockSupport(jdbc);
-            return jdbc;
-        });
+        Database.runOn(connection, jdbc -> jdbc.dialect().requireLockSupport(jdbc));
     }
 
     /**
@@ -103,16 +101,12 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @throws SQLException if the database does not respond
      */
     public void check() throws SQLException {
-        try {
-            Object unused = runner.run(jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
-        } catch (DataAccessException e) {
-            // This also covers errors that the server reports while connecting, such as an unknown database
-            RuntimeException translated = FeatureTables.of(table).translateFailure(e, "");
-            if (translated == e && e.getCause() instanceof SQLException cause) {
-                throw cause;
-            }
-            throw translated;
-        }
+        TableStatus status =
+                tables.check(database, jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
+        unwrapSqlException(() -> {
+            tables.require(status, "");
+            return status;
+        });
     }
 
     @Override
@@ -123,7 +117,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     @Override
     public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws SQLException {
         return unwrapSqlException(() ->
-                        runner.run(jdbc -> Optional.ofNullable(protocol(jdbc).reacquire(jdbc, released, request))))
+                        database.call(jdbc -> Optional.ofNullable(protocol(jdbc).reacquire(jdbc, released, request))))
                 .orElse(null);
     }
 
@@ -134,7 +128,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     @Override
     public void release(Resource resource, Ticket ticket) throws SQLException {
-        Object unused = unwrapSqlException(() -> releaseAll(List.of(new LeaseRelease(resource, ticket))));
+        unwrapSqlException(() -> releaseAll(List.of(new LeaseRelease(resource, ticket))));
     }
 
     @Override
@@ -159,7 +153,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     @Override
     public @Nullable String bottleneck() {
-        return runner.describeBottleneck();
+        return database.describeBottleneck();
     }
 
     /** Queries the database on each call until it has reported that its commits are durable. */
@@ -169,7 +163,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
             return null;
         }
         Optional<String> warning =
-                runner.run(jdbc -> Optional.ofNullable(Dialect.of(jdbc).durabilityWarning(jdbc)));
+                database.call(jdbc -> Optional.ofNullable(jdbc.dialect().durabilityWarning(jdbc)));
         isDurable = warning.isEmpty();
         return warning.orElse(null);
     }
@@ -184,7 +178,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
             return List.of();
         }
         Map<Resource, LeaseRow> rows = unwrapSqlException(
-                () -> runner.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
+                () -> database.call(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
         rows.values().removeIf(row -> !row.isHeld());
         return awaited.stream().filter(resource -> !rows.containsKey(resource)).toList();
     }
@@ -198,18 +192,18 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @throws SQLException if the database does not respond
      */
     public int sweep(Duration age) throws SQLException {
-        int swept = 0;
-        while (true) {
-            List<String> ids = unwrapSqlException(
-                    () -> runner.run(jdbc -> protocol(jdbc).rows().findUnused(jdbc, age, SWEEP_BATCH_SIZE)));
-            if (!ids.isEmpty()) {
-                swept += unwrapSqlException(
-                        () -> runner.run(jdbc -> protocol(jdbc).rows().deleteIfUnused(jdbc, ids, age)));
-            }
-            if (ids.size() < SWEEP_BATCH_SIZE) {
-                return swept;
-            }
-        }
+        return unwrapSqlException(
+                new RowSweep(database, table.name(), dialect -> LockRows.unusedCondition(dialect, age))::run);
+    }
+
+    /**
+     * {@return whether the table has at least this number of rows}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasRows(int rows) {
+        return RowSweep.hasRows(database, table.name(), rows);
     }
 
     private List<AcquireAnswer> acquireAll(List<LeaseRequest> requests) {
@@ -219,7 +213,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     private List<RenewAnswer> renewAll(List<LeaseRequest> requests) {
-        return runner.run(Purpose.RENEWAL, jdbc -> protocol(jdbc).renew(jdbc, requests));
+        return database.call(Purpose.RENEWAL, jdbc -> protocol(jdbc).renew(jdbc, requests));
     }
 
     private List<ReleaseAnswer> releaseAll(List<LeaseRelease> releases) {
@@ -230,10 +224,10 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * Runs the statements, and sends the wake-ups after the connection has been released, because sending may need a
      * connection too.
      */
-    private <T> T runAndSendWakeUps(BiFunction<JdbcTemplate, Set<WakeUp>, T> statements) {
+    private <T> T runAndSendWakeUps(BiFunction<Session, Set<WakeUp>, T> statements) {
         Set<WakeUp> toSend = new LinkedHashSet<>();
         try {
-            return runner.run(jdbc -> {
+            return database.call(jdbc -> {
                 if (encryption != null) {
                     // Read the key before a ticket is written to a row, so that this process can decrypt the wake-up
                     // for that ticket
@@ -251,7 +245,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     private Set<Resource> lockedRows(List<Resource> candidates) {
-        return runner.run(jdbc -> {
+        return database.call(jdbc -> {
             LockRows rows = protocol(jdbc).rows();
             try {
                 Set<String> lockedIds =
@@ -266,7 +260,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         });
     }
 
-    private LeaseProtocol protocol(JdbcTemplate jdbc) {
+    private LeaseProtocol protocol(Session jdbc) {
         if (protocol.get() == null) {
             LockRows rows = new LockRows(jdbc, table, encryption == null ? "" : LeaseRow.DECRYPTION_MARKER);
             protocol.compareAndSet(null, new LeaseProtocol(rows, wakeUps));

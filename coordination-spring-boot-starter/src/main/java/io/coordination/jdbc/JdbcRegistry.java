@@ -8,16 +8,16 @@ import io.coordination.discovery.RegistrationReader;
 import io.coordination.discovery.RegistrationReader.StoredRegistration;
 import io.coordination.discovery.Registry;
 import io.coordination.discovery.Registry.Entry;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
-import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.Sql;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.dao.support.DataAccessUtils;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Registers processes in the lock table, so that applications need no schema migration. Registration rows have no
@@ -30,7 +30,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public final class JdbcRegistry implements Registry, NodeIdReservations {
     private static final int SCOPE_DIGITS = 24;
 
-    private final AutoCommitRunner runner;
+    private final Database database;
     private final String table;
     private final RegistrationReader reader;
 
@@ -45,7 +45,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
      * are the same.
      */
     public JdbcRegistry(DataSource dataSource, LockTable table, String cluster, Duration timeout) {
-        this.runner = new AutoCommitRunner(dataSource, timeout, FeatureTables.of(table));
+        this.database = new TableSet(Feature.LOCK, table.name()).in(dataSource, timeout);
         this.table = table.name();
         this.reader = new RegistrationReader("the table " + table.name());
         this.idPrefix =
@@ -55,25 +55,26 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
     @Override
     public void put(String id, ProcessId process, String details, Duration lifetime) {
         long micros = Sql.toMicros(lifetime);
-        int unused = runner.run(jdbc -> {
-            String now = Dialect.of(jdbc).now();
+        database.run(jdbc -> {
+            String now = jdbc.dialect().now();
             int renewed = jdbc.update(
                     "update " + table + " set token_base = case when lease_until > " + now + " then token_base else "
                             + now + " end, lease_until = " + now + " + ? where id = ?",
                     micros,
                     rowId(id));
-            return renewed > 0
-                    ? renewed
-                    : insert(jdbc, rowId(id), "coordination-instance", details, process.toString(), micros);
+            if (renewed == 0) {
+                insert(jdbc, rowId(id), "coordination-instance", details, process.toString(), micros);
+            }
         });
     }
 
-    private int insert(JdbcTemplate jdbc, String id, String kind, String text, String writer, long micros) {
-        String now = Dialect.of(jdbc).now();
-        return jdbc.update(
+    private void insert(Session jdbc, String id, String kind, String text, String writer, long micros) {
+        String now = jdbc.dialect().now();
+        jdbc.update(
                 "insert into " + table
                         + " (id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until, next_owner, next_ticket, others_wait)"
-                        + " values (?, ?, ?, '', 0, '', " + now + ", " + now + " + ?, ?, 0, 0)",
+                        + " values (?, ?, ?, '', 0, '', " + now + ", " + now + " + ?, ?, 0, 0)"
+                        + jdbc.dialect().ignoreDuplicateClause(),
                 id,
                 kind,
                 text,
@@ -83,19 +84,19 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
 
     @Override
     public void remove(String id) {
-        int unused = runner.run(jdbc -> jdbc.update("delete from " + table + " where id = ?", rowId(id)));
+        database.run(jdbc -> jdbc.update("delete from " + table + " where id = ?", rowId(id)));
     }
 
     @Override
     public List<Entry> list() {
         // A migration may have widened the columns
         int truncateAt = RegistrationReader.MAXIMUM_LENGTH + 1;
-        return reader.read(runner.run(jdbc -> jdbc.query(
+        return reader.read(database.call(jdbc -> jdbc.query(
                 "select left(id, 64), left(next_owner, " + truncateAt + "), left(lock_key, " + truncateAt
                         + "), token_base, lease_until from " + table
                         + " where id between ? and ? and lease_until > "
-                        + Dialect.of(jdbc).now()
-                        + " order by lease_until limit " + RegistrationReader.MAXIMUM_COUNT,
+                        + jdbc.dialect().now()
+                        + " order by lease_until" + jdbc.dialect().limit(RegistrationReader.MAXIMUM_COUNT),
                 (row, number) -> new StoredRegistration(
                         row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5)),
                 idPrefix + 0,
@@ -106,9 +107,9 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
     public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
         String id = reservationRowId(nodeId);
         long micros = Sql.toMicros(lifetime);
-        // If two instances insert the row concurrently, the second insert fails and these statements are retried
-        return runner.run(jdbc -> {
-            String now = Dialect.of(jdbc).now();
+        // If two instances insert the row concurrently, the second one reads the reservation of the first
+        return database.call(jdbc -> {
+            String now = jdbc.dialect().now();
             jdbc.update(
                     "update " + table + " set next_owner = ?, lease_until = " + now
                             + " + ? where id = ? and (next_owner = ? or lease_until <= " + now + ")",
@@ -125,7 +126,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
         });
     }
 
-    private List<Reservation> findReservation(JdbcTemplate jdbc, String id) {
+    private List<Reservation> findReservation(Session jdbc, String id) {
         return jdbc.query(
                 "select left(next_owner, 64), lease_until from " + table + " where id = ?",
                 (row, number) -> new Reservation(String.valueOf(row.getString(1)), row.getLong(2)),
@@ -134,7 +135,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
 
     @Override
     public void release(String nodeId, String claimant) {
-        int unused = runner.run(jdbc -> jdbc.update(
+        database.run(jdbc -> jdbc.update(
                 "delete from " + table + " where id = ? and next_owner = ?", reservationRowId(nodeId), claimant));
     }
 

@@ -1,10 +1,16 @@
 package io.coordination.jdbc;
 
+import io.coordination.Internal;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableLocation;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import io.coordination.state.StoredState.Pending;
@@ -15,13 +21,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
-import org.springframework.dao.DuplicateKeyException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Stores shared states in a PostgreSQL, MariaDB, MySQL or H2 database. A change made within a transaction on this data
@@ -37,10 +42,21 @@ public final class JdbcStateStore implements SharedStateStore {
     private final CallersTransaction transaction;
     private final StateTable table;
 
+    /** Null unless the application's transactions use another data source. */
+    private final @Nullable OtherDataSource application;
+
     /** Whether each write is committed immediately, even if the caller has a transaction. */
     private final boolean ignoresTransactions;
 
     private volatile @Nullable TableFormat format;
+
+    /** A data source whose connections may or may not lead to the table. */
+    private record OtherDataSource(CallersTransaction transaction, TableLocation location) {
+        boolean hasTransactionOnTable() {
+            ThreadTransaction open = transaction.find();
+            return open != null && !open.isReadOnly() && transaction.runInside(location::isReachedBy);
+        }
+    }
 
     /** Creates a store that uses the default table, {@value StateTable#DEFAULT_NAME}. */
     public JdbcStateStore(DataSource dataSource) {
@@ -49,47 +65,96 @@ public final class JdbcStateStore implements SharedStateStore {
 
     /** Creates a store that uses the given table. */
     public JdbcStateStore(DataSource dataSource, StateTable table) {
+        this(new CallersTransaction(dataSource, tablesOf(table)), table, null, false);
+    }
+
+    /**
+     * Creates a store that also joins each transaction on the application's data source whose connection leads to the same table.
+     *
+     * @hidden
+     */
+    @Internal
+    public JdbcStateStore(DataSource dataSource, StateTable table, DataSource applicationDataSource) {
         this(
-                new CallersTransaction(dataSource, new FeatureTables(table.name(), StateTable.DEFAULT_NAME)),
+                new CallersTransaction(dataSource, tablesOf(table)),
                 table,
+                new OtherDataSource(
+                        new CallersTransaction(applicationDataSource, tablesOf(table)),
+                        new TableLocation(tablesOf(table).in(dataSource, Timeouts.DEFAULT_TIMEOUT), table.name())),
                 false);
     }
 
-    private JdbcStateStore(CallersTransaction transaction, StateTable table, boolean ignoresTransactions) {
+    private JdbcStateStore(
+            CallersTransaction transaction,
+            StateTable table,
+            @Nullable OtherDataSource application,
+            boolean ignoresTransactions) {
         this.transaction = transaction;
         this.table = table;
+        this.application = application;
         this.ignoresTransactions = ignoresTransactions;
+    }
+
+    private static TableSet tablesOf(StateTable table) {
+        return new TableSet(Feature.STATE, table.name());
+    }
+
+    /**
+     * Finds the table ahead of the first caller, who may hold the last connection of the pool.
+     *
+     * @hidden
+     */
+    @Internal
+    public void locateTable() {
+        if (application != null) {
+            application.location().prepare();
+        }
     }
 
     @Override
     public SharedStateStore outsideOfTransactions() {
-        return ignoresTransactions ? this : new JdbcStateStore(transaction, table, true);
+        return ignoresTransactions ? this : new JdbcStateStore(transaction, table, null, true);
     }
 
     @Override
     public boolean isInTransaction() {
-        return !ignoresTransactions && transaction.isActive();
+        return !ignoresTransactions && (transaction.isActive() || findJoined() != null);
     }
 
     @Override
     public void afterTransaction(Consumer<Boolean> onCompletion) {
+        OtherDataSource joined = findJoined();
         if (ignoresTransactions) {
             onCompletion.accept(true);
         } else {
-            transaction.afterCompletion(onCompletion);
+            (joined == null ? transaction : joined.transaction()).afterCompletion(onCompletion);
         }
     }
 
-    private <T> T run(Function<JdbcTemplate, T> statement) {
-        return ignoresTransactions ? transaction.runOutside(statement) : transaction.run(statement);
+    /** Returns the application's data source if this store takes part in the caller's transaction on it. */
+    private @Nullable OtherDataSource findJoined() {
+        return application != null && !transaction.isActive() && application.hasTransactionOnTable()
+                ? application
+                : null;
+    }
+
+    /** @param statement receives the name of the table on its connection */
+    private <T> T run(BiFunction<Session, String, T> statement) {
+        OtherDataSource joined = findJoined();
+        if (joined != null) {
+            String name = joined.location().qualify(table.name());
+            return joined.transaction().runInside(jdbc -> statement.apply(jdbc, name));
+        }
+        Function<Session, T> onOwnDataSource = jdbc -> statement.apply(jdbc, table.name());
+        return ignoresTransactions ? transaction.runOutside(onOwnDataSource) : transaction.run(onOwnDataSource);
     }
 
     @Override
     public @Nullable StoredState load(String machine, String key) {
-        List<StoredState> found = run(jdbc -> {
-            TableFormat tableFormat = format(jdbc);
+        List<StoredState> found = run((jdbc, name) -> {
+            TableFormat tableFormat = format(jdbc, name);
             String sql = "select state, version, token, transition_id, stamp, definition, pending_to, pending_until - "
-                    + tableFormat.dialect().now() + " from " + table.name() + " where id = ?";
+                    + tableFormat.dialect().now() + " from " + name + " where id = ?";
             return jdbc.query(sql, (row, rowNumber) -> mapRow(row), tableFormat.id(List.of(machine, key)));
         });
         return found.isEmpty() ? null : found.get(0);
@@ -112,7 +177,7 @@ public final class JdbcStateStore implements SharedStateStore {
     @Override
     public boolean replace(String machine, String key, String expected, StoredState next) {
         try {
-            return run(jdbc -> write(jdbc, machine, key, expected, next) == 1);
+            return run((jdbc, name) -> write(jdbc, name, machine, key, expected, next) == 1);
         } catch (DataAccessException e) {
             if (SqlErrors.isLockConflict(e) && !isInTransaction()) {
                 // Nothing was written: another transaction has changed the row or is about to change it
@@ -122,8 +187,8 @@ public final class JdbcStateStore implements SharedStateStore {
         }
     }
 
-    private int write(JdbcTemplate jdbc, String machine, String key, String expected, StoredState next) {
-        TableFormat tableFormat = format(jdbc);
+    private int write(Session jdbc, String name, String machine, String key, String expected, StoredState next) {
+        TableFormat tableFormat = format(jdbc, name);
         String now = tableFormat.dialect().now();
         String id = tableFormat.id(List.of(machine, key));
         Pending pending = next.pending();
@@ -140,27 +205,22 @@ public final class JdbcStateStore implements SharedStateStore {
         if (expected.isEmpty()) {
             values.add(tableFormat.replaceUnsupportedCharacters(machine.substring(0, Math.min(machine.length(), 255))));
             values.add(tableFormat.replaceUnsupportedCharacters(key.substring(0, Math.min(key.length(), 512))));
-            String insert = "insert into " + table.name() + " (state, version, token, transition_id, stamp, definition,"
+            String insert = "insert into " + name + " (state, version, token, transition_id, stamp, definition,"
                     + " pending_to, pending_until, id, machine, state_key" + tableFormat.columnSuffix()
-                    + ") values (?, ?, ?, ?, ?, ?, ?, " + now + " + ?, ?, ?, ?" + tableFormat.valueSuffix() + ")"
-                    + tableFormat.dialect().ignoreDuplicateClause();
-            try {
-                return jdbc.update(insert, values.toArray());
-            } catch (DuplicateKeyException alreadyInserted) {
-                return 0;
-            }
+                    + ") values (?, ?, ?, ?, ?, ?, ?, " + now + " + ?, ?, ?, ?" + tableFormat.valueSuffix() + ")";
+            return tableFormat.dialect().insertIfAbsent(jdbc, new Sql(insert, values.toArray()));
         }
         values.addAll(List.of(expected, next.token(), next.token()));
-        String update = "update " + table.name() + " set state = ?, version = ?, token = greatest(token, ?),"
+        String update = "update " + name + " set state = ?, version = ?, token = greatest(token, ?),"
                 + " transition_id = ?, stamp = ?, definition = ?, pending_to = ?, pending_until = " + now
                 + " + ? where id = ? and stamp = ? and (token <= ? or ? = 0)";
         return jdbc.update(update, values.toArray());
     }
 
-    private TableFormat format(JdbcTemplate jdbc) {
+    private TableFormat format(Session jdbc, String name) {
         TableFormat tableFormat = format;
         if (tableFormat == null) {
-            tableFormat = TableFormat.of(jdbc, table.name(), table.application());
+            tableFormat = TableFormat.of(jdbc, name, table.application());
             format = tableFormat;
         }
         return tableFormat;

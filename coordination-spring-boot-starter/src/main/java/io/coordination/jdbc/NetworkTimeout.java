@@ -1,15 +1,12 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies network timeouts to connections. Without one, a silently dropped connection blocks its thread forever. Not
@@ -20,56 +17,15 @@ import org.slf4j.LoggerFactory;
 @Internal
 public final class NetworkTimeout {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
-
-    /** Longer than MariaDB's row lock wait timeout, so that it mainly affects silently dropped connections. */
-    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
-
     private NetworkTimeout() {}
 
-    /**
-     * Runs statements on an application connection with a temporary 60 s timeout, unless the connection already has a
-     * timeout.
-     */
+    /** Runs statements on an application connection with a temporary 60 s timeout, unless the connection already has a timeout. */
     public static <T> T runWithTimeout(Connection connection, Supplier<T> statements) throws SQLException {
-        int original = setTimeout(connection, Math.toIntExact(DEFAULT_TIMEOUT.toMillis()));
-        if (original != 0) {
-            setTimeout(connection, original);
-        }
-        try {
-            return statements.get();
-        } finally {
-            restore(connection, original);
-        }
+        return Timeouts.runWithTimeout(connection, statements);
     }
 
     /** {@return the driver properties that set a login timeout for the given URL} */
     public static Map<String, String> loginTimeoutProperties(String url) {
         return Dialect.ofUrl(url).loginTimeouts();
-    }
-
-    /** Sets the timeout and returns the previous value. */
-    public static int setTimeout(Connection connection, int millis) throws SQLException {
-        if (!Dialect.of(connection).hasNetworkTimeout()) {
-            return millis;
-        }
-        try {
-            int previous = connection.getNetworkTimeout();
-            if (previous != millis) {
-                connection.setNetworkTimeout(Runnable::run, millis);
-            }
-            return previous;
-        } catch (SQLFeatureNotSupportedException unsupported) {
-            return millis;
-        }
-    }
-
-    /** Restores the timeout, because not all pools reset it. */
-    public static void restore(Connection connection, int millis) {
-        try {
-            setTimeout(connection, millis);
-        } catch (SQLException ex) {
-            log.debug("Could not restore the network timeout of a broken connection; leaving it to the pool", ex);
-        }
     }
 }

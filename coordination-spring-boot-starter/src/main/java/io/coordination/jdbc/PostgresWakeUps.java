@@ -4,13 +4,14 @@ import io.coordination.Internal;
 import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.discovery.Mailbox;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.notification.FallbackWakeUps;
 import io.coordination.jdbc.internal.notification.NotificationProbe;
 import io.coordination.jdbc.internal.notification.NotificationStatus;
 import io.coordination.jdbc.internal.notification.PostgresMailbox;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.Workers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -45,8 +46,8 @@ public final class PostgresWakeUps implements AutoCloseable {
     private static final int POLL_TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final DataSource listenerDataSource;
-    private final AutoCommitRunner database;
+    private final Database listenerDatabase;
+    private final Database database;
     private final SharedWakeUps wakeUps;
     private final PostgresMailbox mailbox;
     private final NotificationStatus status;
@@ -72,14 +73,14 @@ public final class PostgresWakeUps implements AutoCloseable {
      * @param timeout the maximum time to wait for a response from the database
      */
     public PostgresWakeUps(DataSource dataSource, DataSource listenerDataSource, ProcessId self, Duration timeout) {
-        this.listenerDataSource = listenerDataSource;
-        this.database = new AutoCommitRunner(dataSource, timeout);
+        this.listenerDatabase =
+                Database.of(listenerDataSource, Duration.ofMillis(POLL_TIMEOUT_MILLIS), Database.Explainer.NONE);
+        this.database = Database.of(dataSource, timeout, Database.Explainer.NONE);
         this.wakeUps = SharedWakeUps.exposed(self, this::send);
         this.mailbox = new PostgresMailbox(database);
         this.status = new NotificationStatus(wakeUps::setReceiving);
         this.probe = new NotificationProbe(database, mailbox.address(), this::dispatch);
-        this.listenerThread = new Thread(this::listen, "coordination-wake-ups");
-        listenerThread.setDaemon(true);
+        this.listenerThread = Workers.newThread("coordination-wake-ups", this::listen);
         listenerThread.start();
     }
 
@@ -133,7 +134,7 @@ public final class PostgresWakeUps implements AutoCloseable {
             fallback.send(payloads);
         }
         try {
-            Object unused = database.run(jdbc -> jdbc.queryForList(
+            database.call(jdbc -> jdbc.queryForList(
                     "select count(pg_notify(?, wake_up)) from unnest(cast(? as text[])) as wake_up",
                     Long.class,
                     CHANNEL,
@@ -146,15 +147,14 @@ public final class PostgresWakeUps implements AutoCloseable {
     private void listen() {
         boolean hasWarned = false;
         while (!isClosed) {
-            try (Connection connection = listenerDataSource.getConnection();
+            try (Connection connection = listenerDatabase.openConnection();
                     Statement statement = connection.createStatement()) {
                 listenerConnection = connection;
                 if (!connection.isWrapperFor(PGConnection.class)) {
                     status.markUnavailable("the connections do not come from the PostgreSQL driver");
                     return;
                 }
-                NetworkTimeout.setTimeout(connection, POLL_TIMEOUT_MILLIS);
-                connection.setAutoCommit(true);
+
                 if (probe.listenAndProbe(connection)) {
                     statement.execute("listen " + PostgresMailbox.channelName(mailbox.address()));
                     statement.execute("listen " + CHANNEL);

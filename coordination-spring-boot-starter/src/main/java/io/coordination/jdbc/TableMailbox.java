@@ -2,26 +2,24 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.discovery.Mailbox;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
-import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
-import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Transports packets through a table, for databases without notifications. The receiver deletes the rows that it has
@@ -42,9 +40,9 @@ public final class TableMailbox implements Mailbox {
     private static final Duration RETENTION = Duration.ofMinutes(1);
 
     private final String address;
-    private final AutoCommitRunner database;
+    private final Database database;
     private final String table;
-    private final FeatureTables tables;
+    private final TableSet tables;
     private final String warningPrefix;
     private volatile Consumer<String> receiver = text -> {};
     private volatile boolean hasWarned;
@@ -54,12 +52,12 @@ public final class TableMailbox implements Mailbox {
 
     /** Creates a mailbox. The table is used only between instances that have no direct link. */
     public TableMailbox(DataSource dataSource, MailboxTable table, Duration timeout) {
-        this(new AutoCommitRunner(dataSource, timeout), table, new SecureNonces().hex(), "");
+        this(Database.of(dataSource, timeout, Database.Explainer.NONE), table, new SecureNonces().hex(), "");
     }
 
     /** @param warningPrefix the start of the warning that is logged if the table is missing */
-    TableMailbox(AutoCommitRunner database, MailboxTable table, String address, String warningPrefix) {
-        this.tables = new FeatureTables(table.name(), MailboxTable.DEFAULT_NAME);
+    TableMailbox(Database database, MailboxTable table, String address, String warningPrefix) {
+        this.tables = new TableSet(Feature.MAILBOX, table.name());
         this.database = database;
         this.table = table.name();
         this.address = address;
@@ -82,20 +80,20 @@ public final class TableMailbox implements Mailbox {
             List<Packet> batch = packets.subList(from, Math.min(packets.size(), from + BATCH_SIZE));
             List<Object> values = new ArrayList<>();
             batch.forEach(packet -> values.addAll(List.of(packet.to(), address, ++sentCount, packet.text())));
-            int unused = run(jdbc -> jdbc.update(
+            run(jdbc -> jdbc.update(
                     "insert into " + table + " (receiver, sender, packet_number, packet, sent_at) values "
                             + String.join(
                                     ", ",
                                     Collections.nCopies(
                                             batch.size(),
-                                            "(?, ?, ?, ?, " + Dialect.of(jdbc).now() + ")")),
+                                            "(?, ?, ?, ?, " + jdbc.dialect().now() + ")")),
                     values.toArray()));
         }
         if (System.nanoTime() - nextCleanupAt >= 0) {
             nextCleanupAt = System.nanoTime() + RETENTION.toNanos();
-            int unused = run(jdbc -> jdbc.update(
+            run(jdbc -> jdbc.update(
                     "delete from " + table + " where sent_at < "
-                            + Dialect.of(jdbc).now() + " - ?",
+                            + jdbc.dialect().now() + " - ?",
                     Sql.toMicros(RETENTION)));
         }
     }
@@ -117,7 +115,8 @@ public final class TableMailbox implements Mailbox {
         record Row(String sender, long number, String text) {}
         List<Row> rows = run(jdbc -> jdbc.query(
                 "select sender, packet_number, left(packet, " + Packet.MAXIMUM_LENGTH + ") from " + table
-                        + " where receiver = ? and sender > ? order by sender, packet_number limit " + BATCH_SIZE,
+                        + " where receiver = ? and sender > ? order by sender, packet_number"
+                        + jdbc.dialect().limit(BATCH_SIZE),
                 (row, index) -> new Row(row.getString(1), row.getLong(2), String.valueOf(row.getString(3))),
                 address,
                 afterSender));
@@ -136,13 +135,18 @@ public final class TableMailbox implements Mailbox {
 
     /** Deletes the pending packets addressed to this instance. */
     void clear() {
-        int unused = run(jdbc -> jdbc.update("delete from " + table + " where receiver = ?", address));
+        run(jdbc -> jdbc.update("delete from " + table + " where receiver = ?", address));
     }
 
-    private <T> T run(Function<JdbcTemplate, T> statement) {
+    private <T> T run(Function<Session, T> statement) {
         try {
-            return database.run(jdbc -> Objects.requireNonNull(jdbc.execute(
-                    (Connection connection) -> tables.withErrorExplanation(connection, () -> statement.apply(jdbc)))));
+            return database.call(jdbc -> {
+                try {
+                    return statement.apply(jdbc);
+                } catch (DataAccessException failure) {
+                    throw tables.explain(jdbc, failure);
+                }
+            });
         } catch (DataAccessException failure) {
             RuntimeException translated = tables.translateFailure(failure, "");
             if (translated != failure && !hasWarned) {

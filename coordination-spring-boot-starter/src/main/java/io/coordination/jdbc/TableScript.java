@@ -1,10 +1,9 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class TableScript {
-
-    private static final Set<String> DATABASES = Set.of("postgresql", "mysql", "mariadb", "h2");
 
     /** The database type, or null if the starter has no script for it. */
     private final @Nullable String database;
@@ -38,8 +35,7 @@ public final class TableScript {
 
     private static @Nullable String database(Connection connection) {
         try {
-            String product = connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
-            return DATABASES.contains(product) ? product : null;
+            return DatabaseProduct.of(connection).map(DatabaseProduct::id).orElse(null);
         } catch (SQLException connectionClosed) {
             return null;
         }
@@ -64,7 +60,7 @@ public final class TableScript {
     }
 
     private String location() {
-        String path = "io/coordination/jdbc/" + (database == null ? "h2" : database)
+        String path = "io/coordination/jdbc/" + (database == null ? DatabaseProduct.H2.id() : database)
                 + "/R__coordination_tables.sql from the jar of the starter";
         return database == null ? path + ", adapted to your database" : path;
     }

@@ -5,7 +5,7 @@ import io.coordination.lock.Lease
 import io.coordination.lock.LockOptions
 import io.coordination.lock.LockSet
 import io.coordination.lock.Resource
-import io.coordination.spring.method.internal.kotlin.CoroutineLease
+import io.coordination.spring.method.CoroutineLease
 
 /**
  * Runs [body] while holding a lease, suspending instead of blocking a thread while it waits. The lease is bound to the

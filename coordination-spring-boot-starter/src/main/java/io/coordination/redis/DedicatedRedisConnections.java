@@ -20,8 +20,7 @@ import org.springframework.util.ClassUtils;
  * Spring Data Redis looks up a thread's connection by its factory, and no transaction holds a connection from this
  * factory.
  *
- * <p>Thread-safe. With Lettuce, responses are passed to the lock manager on the client's threads, so the manager's
- * executor must not run blocking callbacks on the calling thread.
+ * <p>Thread-safe.
  *
  * @hidden
  */
@@ -76,8 +75,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     }
 
     /**
-     * Whether a store created these connections from a plain factory. In that case user callbacks may block, so they
-     * must not run on the client's threads.
+     * Whether a store created these connections from a plain factory. Such a store blocks, and closes them.
      */
     boolean isImplicit() {
         return isImplicit;

@@ -10,9 +10,12 @@ import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import io.coordination.redis.RedisDriver.Invocation;
+import io.coordination.runtime.Callbacks;
+import io.coordination.runtime.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 
 /**
- * Acquires, renews and releases many leases in one script. In a cluster, where a script can use only one key, the
+ * Acquires, renews and releases many leases in one script. With {@linkplain Sharding shards}, where a script can use only one lock, the
  * scripts for all locks share a round trip.
  */
 final class LeaseScripts implements LeaseBatches {
@@ -41,6 +44,10 @@ final class LeaseScripts implements LeaseBatches {
     private final String prefix;
     private final String channel;
     private final int replicas;
+    private final Sharding sharding;
+
+    /** Takes replies off the client's event loop, because the manager calls observers, which may use Redis. */
+    private final Executor replyExecutor = Callbacks.on(Workers.onDemand("coordination-redis-replies"));
 
     /** The driver used to wait for replicas, or null if waiting is disabled. */
     private final @Nullable RedisDriver replicationDriver;
@@ -51,6 +58,7 @@ final class LeaseScripts implements LeaseBatches {
         this.connections = connections;
         this.prefix = prefix;
         this.replicas = replicas;
+        this.sharding = new Sharding(connections.mainDriver(), prefix + ":lock:");
         this.replicationDriver = replicas > 0 ? connections.newDriver() : null;
     }
 
@@ -63,10 +71,30 @@ final class LeaseScripts implements LeaseBatches {
 
     @Override
     public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
+        return afterProbe(requests, this::acquireNow);
+    }
+
+    /** The first call waits for the probe of {@link Sharding}, without blocking if the store is asynchronous. */
+    private <R, A> List<CompletableFuture<A>> afterProbe(
+            List<R> requests, Function<List<R>, List<CompletableFuture<A>>> call) {
+        CompletableFuture<Boolean> probe = sharding.detect();
+        if (probe.isDone() || !isAsynchronous()) {
+            RedisDriver.await(probe);
+            return call.apply(requests);
+        }
+        CompletableFuture<List<CompletableFuture<A>>> answers = probe.whenCompleteAsync(
+                        (isSharded, failure) -> {}, replyExecutor)
+                .thenApply(isSharded -> call.apply(requests));
+        return IntStream.range(0, requests.size())
+                .mapToObj(i -> answers.thenCompose(sent -> sent.get(i)))
+                .toList();
+    }
+
+    private List<CompletableFuture<AcquireAnswer>> acquireNow(List<LeaseRequest> requests) {
         if (requests.stream().allMatch(request -> request.permit() == null)) {
             return runAcquireScript(ACQUIRE, requests, AcquireScriptCodec::acquireArguments);
         }
-        if (!connections.mainDriver().isCluster()) {
+        if (!sharding.isSharded()) {
             return runAcquireScript(SEARCH_PERMITS, requests, AcquireScriptCodec::searchArguments);
         }
         List<CompletableFuture<AcquireAnswer>> answers =
@@ -79,21 +107,31 @@ final class LeaseScripts implements LeaseBatches {
     private List<CompletableFuture<AcquireAnswer>> runAcquireScript(
             Script script, List<LeaseRequest> requests, Function<LeaseRequest, List<String>> arguments) {
         List<Invocation> invocations = invocations(requests, LeaseRequest::resource, arguments);
+        List<Invocation> withHighestToken = invocations.stream()
+                .map(locks -> new Invocation(withHighestTokenKey(locks.keys()), locks.arguments()))
+                .toList();
         if (replicationDriver == null) {
             return answers(
                     requests,
                     invocations,
-                    run(connections.mainDriver(), script, invocations),
+                    run(connections.mainDriver(), script, withHighestToken),
                     AcquireScriptCodec::parseReply);
         }
-        RedisDriver.ReplicatedReplies result = replicationDriver.runAndAwaitReplicas(script, invocations, replicas);
+        RedisDriver.ReplicatedReplies result =
+                replicationDriver.runAndAwaitReplicas(script, withHighestToken, replicas);
         List<CompletableFuture<AcquireAnswer>> answers =
                 answers(requests, invocations, result.replies(), AcquireScriptCodec::parseReply);
         return result.replicas() >= replicas ? answers : revokeGrants(requests, answers, result.replicas());
     }
 
+    private List<String> withHighestTokenKey(List<String> locks) {
+        List<String> keys = new ArrayList<>(locks);
+        keys.add(sharding.highestTokenKey(locks.get(0)));
+        return keys;
+    }
+
     /**
-     * In a cluster, the permits of a lock are in different slots. If the first permit is busy, one round trip therefore
+     * With shards, the permits of a lock are in different slots. If the first permit is busy, one round trip therefore
      * checks all the others, and a second one acquires a free permit.
      */
     private CompletableFuture<AcquireAnswer> tryOtherPermits(LeaseRequest request, AcquireAnswer answer) {
@@ -161,11 +199,12 @@ final class LeaseScripts implements LeaseBatches {
         if (replicationDriver != null) {
             return null;
         }
+        RedisDriver.await(sharding.detect());
         long tokenBase = (Long) connections
                 .mainDriver()
                 .call(
                         REACQUIRE,
-                        List.of(key(request.resource())),
+                        withHighestTokenKey(List.of(key(request.resource()))),
                         released.toString(),
                         request.ticket().toString(),
                         request.holder().thread(),
@@ -176,6 +215,10 @@ final class LeaseScripts implements LeaseBatches {
 
     @Override
     public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) {
+        return afterProbe(requests, this::renewNow);
+    }
+
+    private List<CompletableFuture<RenewAnswer>> renewNow(List<LeaseRequest> requests) {
         List<Invocation> invocations = invocations(
                 requests,
                 LeaseRequest::resource,
@@ -191,6 +234,10 @@ final class LeaseScripts implements LeaseBatches {
 
     @Override
     public List<CompletableFuture<ReleaseAnswer>> release(List<LeaseRelease> releases) {
+        return afterProbe(releases, this::releaseNow);
+    }
+
+    private List<CompletableFuture<ReleaseAnswer>> releaseNow(List<LeaseRelease> releases) {
         List<Invocation> invocations = invocations(
                 releases,
                 LeaseRelease::resource,
@@ -207,7 +254,7 @@ final class LeaseScripts implements LeaseBatches {
      * read.
      */
     List<Resource> findFreeLocks(List<Resource> awaitedLocks) {
-        List<CompletableFuture<Boolean>> answers = availabilityChecks(awaitedLocks);
+        List<CompletableFuture<Boolean>> answers = afterProbe(awaitedLocks, this::availabilityChecks);
         List<Resource> available = IntStream.range(0, awaitedLocks.size())
                 .filter(i -> answers.get(i).exceptionally(failure -> false).join())
                 .mapToObj(awaitedLocks::get)
@@ -229,7 +276,7 @@ final class LeaseScripts implements LeaseBatches {
 
     /** Fails if Redis does not respond. Requires only the permissions needed for locking. */
     void ping() {
-        Object unused = connections.mainDriver().call(CHECK_FREE, List.of());
+        connections.mainDriver().call(CHECK_FREE, List.of());
     }
 
     void close() {
@@ -242,7 +289,16 @@ final class LeaseScripts implements LeaseBatches {
     }
 
     private List<CompletableFuture<List<?>>> run(RedisDriver redis, Script script, List<Invocation> invocations) {
-        List<CompletableFuture<List<?>>> results = redis.run(script, invocations);
+        Executor executor = isAsynchronous() ? replyExecutor : Runnable::run;
+        List<CompletableFuture<List<?>>> results = redis.run(script, invocations).stream()
+                .map(result -> result.whenCompleteAsync(
+                        (reply, failure) -> {
+                            if (failure != null) {
+                                sharding.onFailure(failure);
+                            }
+                        },
+                        executor))
+                .toList();
         if (!isAsynchronous()) {
             results.forEach(result -> result.handle((answer, failure) -> true).join());
         }
@@ -251,7 +307,7 @@ final class LeaseScripts implements LeaseBatches {
 
     private <R> List<Invocation> invocations(
             List<R> requests, Function<R, Resource> resource, Function<R, List<String>> arguments) {
-        int size = connections.mainDriver().isCluster() ? 1 : MAX_LOCKS_PER_SCRIPT;
+        int size = sharding.isSharded() ? 1 : MAX_LOCKS_PER_SCRIPT;
         List<Invocation> invocations = new ArrayList<>();
         for (int from = 0; from < requests.size(); from += size) {
             Invocation invocation = new Invocation(new ArrayList<>(), new ArrayList<>(List.of(channel)));

@@ -146,7 +146,7 @@ final class LettuceDriver implements RedisDriver {
 
             @Override
             public void ping() {
-                Object unused = joinAndTranslate(withTimeout(connection.async().ping()));
+                joinAndTranslate(withTimeout(connection.async().ping()));
             }
 
             @Override

@@ -14,8 +14,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
  * Stores leases in a single Redis deployment. One script acquires, renews or releases any number of leases using the
- * Redis clock, and Redis messages wake up waiters. Each lock is a hash that is retained for a day after its last lease,
- * so that its next token is larger. If there is no hash, tokens start at the current time.
+ * Redis clock, and Redis messages wake up waiters. Each lock is a hash while it is held or awaited. A further key has the highest token of all locks, so that the next token is larger even if the clock was set back.
  *
  * <p>Redis replicates asynchronously, so a promoted replica may lack the latest leases. Two instances may then hold the
  * same lock, and only their fencing tokens distinguish them. Waiting for replicas makes this less likely, but does not
@@ -62,7 +61,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
 
     @Override
     public void release(Resource resource, Ticket ticket) {
-        Object unused = RedisDriver.await(
+        RedisDriver.await(
                 scripts.release(List.of(new LeaseRelease(resource, ticket))).get(0));
     }
 

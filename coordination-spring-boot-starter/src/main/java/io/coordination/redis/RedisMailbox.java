@@ -54,7 +54,7 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
         // A response that arrives before the subscription is active would be lost
         current.firstAttempt.join();
         // The key is never written. In a cluster it routes all packets to one server, which preserves their order
-        Object unused = redis.call(
+        redis.call(
                 SEND,
                 List.of(prefix + address),
                 packets.stream()
@@ -67,19 +67,12 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
         subscription = new RedisSubscription(
                         redis,
                         prefix + address,
-                        this::receive,
+                        text -> receiver.accept(text),
                         failure -> log.info(
                                 "Messages cannot currently be sent through Redis; direct links are not"
                                         + " affected: {}",
                                 failure))
                 .start("coordination-mailbox");
-    }
-
-    /** Drops oversized packets, because Redis delivers messages of any length. */
-    private void receive(String text) {
-        if (text.length() <= Packet.MAXIMUM_LENGTH) {
-            receiver.accept(text);
-        }
     }
 
     @Override

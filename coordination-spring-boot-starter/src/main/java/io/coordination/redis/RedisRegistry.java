@@ -45,13 +45,12 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
 
     @Override
     public void put(String id, ProcessId process, String details, Duration lifetime) {
-        Object unused =
-                redis.call(REGISTER, List.of(key), id, process + "\n" + details, Long.toString(lifetime.toMillis()));
+        redis.call(REGISTER, List.of(key), id, process + "\n" + details, Long.toString(lifetime.toMillis()));
     }
 
     @Override
     public void remove(String id) {
-        Object unused = redis.call(UNREGISTER, List.of(key), id);
+        redis.call(UNREGISTER, List.of(key), id);
     }
 
     @Override
@@ -80,6 +79,6 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
 
     @Override
     public void release(String nodeId, String claimant) {
-        Object unused = redis.call(RELEASE, List.of(reservationKeyPrefix + nodeId), claimant);
+        redis.call(RELEASE, List.of(reservationKeyPrefix + nodeId), claimant);
     }
 }

@@ -1,8 +1,12 @@
 package io.coordination.redis;
 
+import io.coordination.discovery.Mailbox;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.Workers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +21,12 @@ final class RedisSubscription {
 
     /** Completes when the first attempt has succeeded or failed. */
     final CompletableFuture<@Nullable Void> firstAttempt = new CompletableFuture<>();
+
+    /** Beyond this limit, messages are dropped, which their receivers must tolerate anyway. */
+    private static final int MAX_QUEUED_MESSAGES = 10_000;
+
+    /** Takes messages off the client's event loop, because receivers call observers, which may use Redis. */
+    private final ExecutorService dispatcher = Workers.atMost(1, MAX_QUEUED_MESSAGES, "coordination-redis-messages");
 
     private final RedisDriver redis;
     private final String channel;
@@ -34,14 +44,13 @@ final class RedisSubscription {
     }
 
     RedisSubscription start(String threadName) {
-        Thread listenerThread = new Thread(this::listen, threadName);
-        listenerThread.setDaemon(true);
-        listenerThread.start();
+        Workers.newThread(threadName, this::listen).start();
         return this;
     }
 
     void stop() {
         stopped.countDown();
+        dispatcher.shutdown();
         RedisDriver.ChannelSubscription current = activeSubscription;
         if (current != null) {
             // Close the subscription before the application closes its client
@@ -86,7 +95,18 @@ final class RedisSubscription {
         }
     }
 
+    /** Drops oversized messages, because Redis delivers any length. */
     private void receive(String text) {
+        try {
+            if (text.length() <= Mailbox.Packet.MAXIMUM_LENGTH) {
+                dispatcher.execute(() -> dispatch(text));
+            }
+        } catch (RejectedExecutionException full) {
+            log.debug("Dropping a message of {}, because too many are waiting", channel);
+        }
+    }
+
+    private void dispatch(String text) {
         try {
             receiver.accept(text);
         } catch (RuntimeException e) {

@@ -1,5 +1,6 @@
 package io.coordination.redis;
 
+import io.coordination.runtime.Workers;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ final class TemplateSubscription implements RedisDriver.ChannelSubscription, Mes
     private final RedisConnection connection;
     private final byte[] channel;
     private final Consumer<String> receiver;
-    private final Thread thread = new Thread(this::subscribe, "coordination-redis-subscription");
+    private final Thread thread = Workers.newThread("coordination-redis-subscription", this::subscribe);
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private volatile CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
 
@@ -35,7 +36,7 @@ final class TemplateSubscription implements RedisDriver.ChannelSubscription, Mes
     /** Subscribes and waits until Redis has confirmed the subscription. */
     static TemplateSubscription start(RedisConnection connection, String channel, Consumer<String> receiver) {
         TemplateSubscription subscription = new TemplateSubscription(connection, channel, receiver);
-        subscription.thread.setDaemon(true);
+
         subscription.thread.start();
         subscription.awaitConfirmation();
         return subscription;

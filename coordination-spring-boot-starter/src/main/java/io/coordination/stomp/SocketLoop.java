@@ -1,5 +1,6 @@
 package io.coordination.stomp;
 
+import io.coordination.runtime.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -41,7 +42,7 @@ final class SocketLoop implements Executor, AutoCloseable {
     private record Timer(long dueAt, Object owner, Runnable task) {}
 
     private final Selector selector;
-    private final Thread thread = new Thread(this::run, "coordination-link");
+    private final Thread thread = Workers.newThread("coordination-link", this::run);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean closed;
@@ -60,7 +61,7 @@ final class SocketLoop implements Executor, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot open links: this process cannot open any more files.", e);
         }
-        thread.setDaemon(true);
+
         // Otherwise the thread would retain the class loader of the thread that opens the first link
         thread.setContextClassLoader(SocketLoop.class.getClassLoader());
     }

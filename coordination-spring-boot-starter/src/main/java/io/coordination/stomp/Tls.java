@@ -28,7 +28,7 @@ record Tls(SSLContext context, SslOptions options) {
         }
         Tls tls = new Tls(bundle.createSslContext(), bundle.getOptions());
         try {
-            SSLEngine unused = tls.configure(tls.context.createSSLEngine(), true);
+            tls.configure(tls.context.createSSLEngine(), true);
         } catch (IllegalArgumentException e) {
             throw new LinkException(
                     "The SSL bundle of the links has a cipher or protocol that this JVM does not support: "

@@ -1,2 +1,2 @@
 -- Arguments for each lock: ticket, thread, lease in microseconds. take.lua describes the result.
-return each(3, take)
+return takeEach(3, take)

@@ -5,8 +5,8 @@ local now = time[1] * 1000000 + time[2]
 
 local function text(number) return string.format('%d', number) end
 
--- A lock is kept for a day after its lease ends, so that the next token continues from its token
-local function millisToKeep(ends) return text(math.max(0, ends - now) / 1000 + 86400000) end
+-- A lock that is not released is kept a little longer than its lease, so that its waiters keep their order
+local function millisToKeep(ends) return text(math.max(0, ends - now) / 1000 + 10000) end
 
 local function process(ticket) return string.match(ticket, '^(.*)@') or '' end
 
@@ -38,10 +38,10 @@ local function wake(to, lock)
   redis.pcall('PUBLISH', ARGV[1], to .. '\n' .. string.sub(rest, 1, at - 1) .. '\n' .. string.sub(rest, at + 1))
 end
 
--- Returns the result for each lock, or its error message
-local function each(width, step)
+-- Returns the result for each lock, or its error message. By default, all keys are locks.
+local function each(width, step, locks)
   local answers = {}
-  for i = 1, #KEYS do
+  for i = 1, locks or #KEYS do
     local first = 2 + (i - 1) * width
     local isDone, answer = pcall(step, KEYS[i], unpack(ARGV, first, first + width - 1))
     if not isDone then

@@ -8,7 +8,7 @@ local function isAvailable(permit, ticket)
   return row[2] + reservation <= now
 end
 
-return each(5, function(key, ticket, thread, lease, first, limit)
+return takeEach(5, function(key, ticket, thread, lease, first, limit)
   if limit == '0' then return take(key, ticket, thread, lease) end
   local lock = first == '0' and key or string.sub(key, 1, #key - #'#permit-' - #first)
   for step = 0, limit - 1 do

@@ -31,7 +31,7 @@ return each(1, function(lock, ticket)
   if row[1] and (row[2] ~= '0' or row[3] ~= '0') then
     handOver(lock, ticket)
   elseif row[1] == ticket then
-    redis.call('HSET', lock, 'owner', '', 'until', nowText)
+    redis.call('DEL', lock)
   end
   return 1
 end)

@@ -2,7 +2,11 @@
 -- If the lock is granted, returns the token base, negated if there are other waiters. Otherwise returns the retry delay in
 -- microseconds and the holder's process, thread and token base. The field 'others' is 0 if no further ticket is waiting,
 -- 2 if all waiters are in the queue, and 1 if an instance older than 0.3 has added a waiter that is not in the queue.
+-- The last key has the highest token base of all locks. It lets the tokens of a deleted lock rise whatever the clock shows.
 local nowText, lastLease, endsText, keepText = text(now)
+local highestKey = KEYS[#KEYS]
+local floor = tonumber(redis.call('HGET', highestKey, 'base') or 0)
+local highest = floor
 
 local function contend(lock, ticket, thread, lease)
   local row = redis.call('HMGET', lock, 'owner', 'thread', 'base', 'until', 'next', 'others', 'queue')
@@ -22,6 +26,7 @@ local function contend(lock, ticket, thread, lease)
     if others == '2' and queue == '' then others = '0' end
     ends = math.max(ends, now + lease)
     redis.call('HSET', lock, 'owner', ticket, 'thread', thread, 'base', text(base), 'until', text(ends))
+    highest = math.max(highest, base)
     store(lock, next, others, queue)
     redis.call('PEXPIRE', lock, millisToKeep(ends))
     return (othersWait or next ~= '') and -base or base
@@ -45,13 +50,20 @@ local function take(lock, ticket, thread, lease)
   end
   -- Fast path for a new or released lock without waiters. The rules above give the same result with more writes.
   if lease ~= lastLease then lastLease, endsText, keepText = lease, text(now + lease), millisToKeep(now + lease) end
-  local base = now
+  local base = math.max(floor + 1, now)
   if row[1] then
     base = math.max(row[2] + 1, now)
     redis.call('HSET', lock, 'owner', ticket, 'thread', thread, 'base', base == now and nowText or text(base), 'until', endsText)
   else
-    redis.call('HSET', lock, 'owner', ticket, 'thread', thread, 'base', nowText, 'until', endsText, 'next', '', 'next-ticket', '0', 'others', '0')
+    redis.call('HSET', lock, 'owner', ticket, 'thread', thread, 'base', base == now and nowText or text(base), 'until', endsText, 'next', '', 'next-ticket', '0', 'others', '0')
   end
+  highest = math.max(highest, base)
   redis.call('PEXPIRE', lock, keepText)
   return base
+end
+
+local function takeEach(width, step)
+  local answers = each(width, step, #KEYS - 1)
+  if highest > floor then redis.call('HSET', highestKey, 'base', text(highest)) end
+  return answers
 end

@@ -1,14 +1,13 @@
 package io.coordination.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.alibaba.druid.pool.DruidDataSource;
 import com.mchange.v2.c3p0.ComboPooledDataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
-import io.coordination.jdbc.internal.connection.ConnectionPool;
-import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.PoolState;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.RenewAnswer;
@@ -20,8 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -178,6 +178,8 @@ class DedicatedConnectionsTests {
         DataSource pool = createHikariPool();
         DedicatedConnections connections = new DedicatedConnections(pool, TABLE);
         connections.getConnection().close();
+        // From here on, each call needs a new connection
+        connections.close();
         ADMIN.execute("alter role " + user + " nologin");
 
         acquireRenewAndRelease(new JdbcLeaseStore(connections, TABLE, Duration.ofSeconds(30), null));
@@ -186,32 +188,45 @@ class DedicatedConnectionsTests {
     }
 
     @Test
-    void oneOfThreeConnectionsIsReservedForRenewals() throws Exception {
-        List<Connection> createdConnections = new CopyOnWriteArrayList<>();
-        ConnectionPool pool = new ConnectionPool(
-                () -> {
-                    Connection connection = RealDatabase.H2.unpooledDataSource().getConnection();
-                    createdConnections.add(connection);
-                    return connection;
-                },
-                Duration.ofMillis(50));
+    void openConnectionStaysInUseWhenAFurtherOneIsRefused(CapturedOutput output) throws Exception {
+        DataSource pool = createHikariPool();
+        JdbcLeaseStore leaseStore = leaseStore(pool);
+        ADMIN.execute("alter role " + user + " nologin");
 
-        pool.execute(
-                Purpose.OTHER,
-                Duration.ZERO,
-                first -> pool.execute(Purpose.OTHER, Duration.ZERO, second -> {
-                    assertThatException().isThrownBy(() -> pool.execute(Purpose.OTHER, Duration.ZERO, third -> third));
-                    return pool.execute(
-                            Purpose.RENEWAL,
-                            Duration.ZERO,
-                            third -> assertThatException()
-                                    .isThrownBy(() -> pool.execute(Purpose.RENEWAL, Duration.ZERO, fourth -> fourth)));
-                }));
-
-        assertThat(createdConnections).hasSize(3);
-        for (Connection connection : createdConnections) {
-            Awaitility.await().until(connection::isClosed);
+        try (Connection onlyConnection = pool.getConnection()) {
+            onlyConnection.createStatement().close();
+            Stream.generate(() -> CompletableFuture.runAsync(
+                            () -> {
+                                for (int i = 0; i < 10; i++) {
+                                    assertThatNoException().isThrownBy(() -> acquireRenewAndRelease(leaseStore));
+                                }
+                            },
+                            task -> new Thread(task).start()))
+                    .limit(4)
+                    .toList()
+                    .forEach(CompletableFuture::join);
         }
+
+        assertThat(output).doesNotContain("cannot open dedicated connections");
+    }
+
+    @ParameterizedTest
+    @MethodSource("pools")
+    void poolReportsWaitingThreads(Function<DedicatedConnectionsTests, DataSource> pool) throws Exception {
+        DataSource dataSource = pool.apply(this);
+        BooleanSupplier isStarved = PoolState.starvationCheck(dataSource);
+        assertThat(isStarved.getAsBoolean()).isFalse();
+        CompletableFuture<Void> waiter;
+
+        try (Connection onlyConnection = dataSource.getConnection()) {
+            onlyConnection.createStatement().close();
+            waiter = CompletableFuture.runAsync(
+                    () -> new JdbcTemplate(dataSource).execute("select 1"), task -> new Thread(task).start());
+            Awaitility.await().pollDelay(Duration.ZERO).until(isStarved::getAsBoolean);
+        }
+
+        waiter.join();
+        Awaitility.await().pollDelay(Duration.ZERO).until(() -> !isStarved.getAsBoolean());
     }
 
     private JdbcLeaseStore leaseStore(DataSource applicationDataSource) throws SQLException {

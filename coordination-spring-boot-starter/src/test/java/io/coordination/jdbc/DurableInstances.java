@@ -16,6 +16,7 @@ import io.coordination.durable.DurableContext;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
 import io.coordination.durable.OncePerApplication;
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.topic.DurableTables;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.Observers;
@@ -194,7 +195,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
 
     /** Waits until the tables contain no more messages, deliveries or keys for the topic. */
     void awaitEmptyTables() {
-        DurableTables tables = new DurableTables(table, CLUSTER, dataSource, dataSource);
+        DurableTables tables = new DurableTables(table, CLUSTER, dataSource, BorrowedConnections.ofCaller(dataSource));
         String inCursorIds = " in (select id from " + tables.cursor + " where scope_id = '" + tables.scope + "')";
         Stream.of(
                         table.name() + " where application = '" + application + "'",

@@ -21,7 +21,8 @@ class H2ClockTests {
     void returnsEpochMicrosInEveryZoneAndMode(String zone, String mode) {
         JdbcTemplate jdbc =
                 new JdbcTemplate(new DriverManagerDataSource("jdbc:h2:mem:;MODE=" + mode + ";TIME ZONE=" + zone));
-        String difference = "select " + Dialect.of(jdbc).now() + " - extract(epoch from current_timestamp) * 1000000";
+        String difference =
+                "select " + Dialect.ofUrl("jdbc:h2:").now() + " - extract(epoch from current_timestamp) * 1000000";
         assertThat(jdbc.queryForObject(difference, Long.class)).isZero();
     }
 }

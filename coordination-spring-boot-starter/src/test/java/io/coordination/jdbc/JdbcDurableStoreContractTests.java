@@ -170,7 +170,8 @@ class JdbcDurableStoreContractTests {
                         add("undone");
                         // Simulate a deadlock exception that the listener catches
                         assertThatException().isThrownBy(() -> jdbc.execute("select 1 from missing"));
-                        if (!(Dialect.of(jdbc) instanceof PostgresDialect)) {
+                        if (!(jdbc.execute((Connection connection) -> Dialect.of(connection))
+                                instanceof PostgresDialect)) {
                             jdbc.execute("rollback");
                         }
                     }));

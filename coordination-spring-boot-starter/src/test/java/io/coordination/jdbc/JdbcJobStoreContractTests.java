@@ -7,7 +7,7 @@ import io.coordination.jdbc.JdbcJobStore.UnusableTableException;
 import io.coordination.job.JobStore;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Row;
-import io.coordination.spring.job.JobStoreContract;
+import io.coordination.test.JobStoreContract;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,9 @@ package io.coordination.jdbc;
 
 import io.coordination.causal.Outbox;
 import io.coordination.durable.DurableStore;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Sql;
@@ -25,7 +28,7 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
 
     static final OutboxTable TABLE = new OutboxTable("contract_outbox", "shop");
 
-    private static final Map<RealDatabase, DedicatedConnections> CONNECTIONS = new EnumMap<>(RealDatabase.class);
+    private static final Map<RealDatabase, OwnConnections> CONNECTIONS = new EnumMap<>(RealDatabase.class);
 
     private final DataSource pool;
     private final DurableTables tables;
@@ -38,29 +41,31 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
                 new DurableTables(TABLE, cluster, pool, CONNECTIONS.computeIfAbsent(database, JdbcTopicTables::create));
         outbox = new JdbcOutbox(pool, TABLE, cluster);
         store = new DurableStore(
-                new JdbcTopicLog(tables, outbox),
+                new JdbcTopicLog(tables, outbox.writer),
                 new JdbcCursors(tables),
-                new JdbcDeliveries(tables, outbox.transaction, () -> new JdbcTransactionManager(pool)),
+                new JdbcDeliveries(tables, outbox.writer.transaction, () -> new JdbcTransactionManager(pool)),
                 new JdbcDeadLetters(tables),
                 new JdbcListenerTypes(tables));
     }
 
-    private static DedicatedConnections create(RealDatabase database) {
+    private static OwnConnections create(RealDatabase database) {
         Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
                 .forEach(script -> RealDatabase.runScript(
                         database.dataSource(), script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, TABLE.name())));
         JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
         for (TableChange change : TableChange.ALL) {
             String table = change.table().replace(OutboxTable.DEFAULT_NAME, TABLE.name());
-            if (table.startsWith(TABLE.name()) && !TableFormat.hasColumn(jdbc, table, "headers")) {
+            if (table.startsWith(TABLE.name())
+                    && !Database.of(database.dataSource(), Duration.ofMinutes(1), Database.Explainer.NONE)
+                            .call(session -> TableFormat.hasColumn(session, table, "headers"))) {
                 jdbc.execute(change.statement(table));
             }
         }
-        return DedicatedConnections.forMessages(database.dataSource(), TABLE);
+        return new OwnConnections(database.dataSource(), TABLE.name(), Dialect::idleTransactionTimeout, reason -> {});
     }
 
     static void closeConnections() {
-        CONNECTIONS.values().forEach(DedicatedConnections::close);
+        CONNECTIONS.values().forEach(OwnConnections::close);
         CONNECTIONS.clear();
     }
 

@@ -88,7 +88,7 @@ public final class LeaseStoreFixture {
             StringRedisTemplate redis = new StringRedisTemplate(lettuce);
             sendEndMarker = () -> redis.convertAndSend(prefix + ":wake-ups", END_MARKER);
             corruptLock = resource -> redis.opsForValue().set(prefix + ":lock:4:seat:" + resource.key(), "not a hash");
-            markLegacyWaiter = () -> redis.keys(prefix + ":lock:*")
+            markLegacyWaiter = () -> redis.keys(prefix + ":lock:[0-9]*")
                     .forEach(lock -> redis.opsForHash().put(lock, "others", "1"));
             connections = () -> {
                 subscriber.close();

@@ -36,6 +36,10 @@ public final class Postgres {
     private static PGSimpleDataSource database(String name) {
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(URL.formatted(port, name));
+        // Many applications set this, so the second run checks that no statement depends on the type of a text
+        if (ServerProgram.isEnabled()) {
+            database.setStringType("unspecified");
+        }
         return database;
     }
 

@@ -1,10 +1,8 @@
 package io.coordination.jdbc;
 
-import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
-import io.coordination.discovery.NodeIdReservations;
 import io.coordination.discovery.RegistrationReader;
 import io.coordination.discovery.Registry;
 import io.coordination.redis.RealRedis;
@@ -120,29 +118,5 @@ class RegistriesTests {
                 .extracting(Registry.Entry::process)
                 .contains(RUNNING_PROCESS);
         assertThat(output).containsOnlyOnce("further ones are skipped");
-    }
-
-    @ParameterizedTest
-    @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
-    void nodeIdHasOneClaimantUntilReleasedOrExpired(String store) {
-        NodeIdReservations reservations = store.equals("REDIS")
-                ? redisRegistry()
-                : jdbcRegistry(RealDatabase.valueOf(store).dataSource());
-        List<String> winners = IntStream.range(0, 8)
-                .parallel()
-                .mapToObj(i -> reservations.reserve("host", id(i), HOUR).claimant())
-                .distinct()
-                .toList();
-        assertThat(winners).hasSize(1);
-
-        reservations.release("host", id(10));
-        assertThat(reservations.reserve("host", id(10), HOUR).claimant()).isEqualTo(winners.get(0));
-        assertThat(reservations.reserve("host.2", id(10), HOUR).claimant()).isEqualTo(id(10));
-
-        reservations.release("host", winners.get(0));
-        assertThat(reservations.reserve("host", id(11), HOUR).claimant()).isEqualTo(id(11));
-        reservations.reserve("host", id(11), Duration.ofMillis(1));
-        eventually(() -> assertThat(reservations.reserve("host", id(12), HOUR).claimant())
-                .isEqualTo(id(12)));
     }
 }

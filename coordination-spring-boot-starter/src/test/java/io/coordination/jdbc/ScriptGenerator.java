@@ -1,12 +1,14 @@
 package io.coordination.jdbc;
 
 import io.coordination.jdbc.internal.dialect.Catalog;
+import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import io.coordination.jdbc.internal.schema.TableChange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -61,7 +63,7 @@ public record ScriptGenerator(List<TableChange> changes) {
     }
 
     String statements(String release, String database) {
-        Catalog catalog = Catalog.of(database).orElseThrow();
+        Catalog catalog = Catalog.of(DatabaseProduct.valueOf(database.toUpperCase(Locale.ROOT)));
         Stream<String> creations = FEATURE_SCRIPTS.getOrDefault(release, List.of()).stream()
                 .map(script -> withSettingsFor(catalog, read(script)));
         Stream<String> alterations = changes.stream()

@@ -45,7 +45,8 @@ final class StoppedClock {
 
     /** Returns a data source whose statements use a different expression for the current time. */
     static DataSource withTimeExpression(DataSource pool, String timeExpression) {
-        String defaultTimeExpression = Dialect.of(new JdbcTemplate(pool)).now();
+        String defaultTimeExpression = new JdbcTemplate(pool)
+                .execute((Connection connection) -> Dialect.of(connection).now());
         return new DelegatingDataSource(pool) {
 
             @Override

@@ -3,7 +3,7 @@ package io.coordination.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.discovery.Mailbox.Packet;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.Database;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ class TableMailboxTests {
 
     private static TableMailbox mailbox(DataSource dataSource, String addressDigit) {
         return new TableMailbox(
-                new AutoCommitRunner(dataSource, Duration.ofSeconds(30)),
+                Database.of(dataSource, Duration.ofSeconds(30), Database.Explainer.NONE),
                 new MailboxTable(MailboxTable.DEFAULT_NAME),
                 addressDigit.repeat(32),
                 "");

@@ -202,6 +202,20 @@ abstract class LockCases extends Scenario {
     }
 
     @Test
+    void applicationMayCallItsOwnLockLeader() throws InterruptedException {
+        Resource enclosing = Resource.of("leader", order.id());
+        survivor.stopScans();
+        pauseAt(
+                "owner charges",
+                () -> owner.locks.call(enclosing, LockOptions.defaults(), lease -> owner.shop.charge(order)));
+
+        assertThat(cluster.count("coordination_operation_lock where lock_name = 'leader'"))
+                .isOne();
+        survivor.startScans();
+        awaitRecovery();
+    }
+
+    @Test
     void waitersAreRefusedToFreeConnectionForRollback() {
         crashWhileHoldingLock(order);
         Gate inTransaction = script.holdAll("caller has a connection");

@@ -56,6 +56,13 @@ public final class RedisCluster implements AutoCloseable {
                 new RedisClusterConfiguration().clusterNode(new RedisNode("127.0.0.1", port)));
     }
 
+    /** {@return a started factory that takes the cluster for a single server} */
+    LettuceConnectionFactory behindOneAddress() {
+        LettuceConnectionFactory factory = new LettuceConnectionFactory("127.0.0.1", port);
+        factory.start();
+        return factory;
+    }
+
     @Override
     public void close() throws IOException {
         server.stop();

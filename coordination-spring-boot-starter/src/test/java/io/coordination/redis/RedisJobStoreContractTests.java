@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.job.JobStore;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Row;
-import io.coordination.spring.job.JobStoreContract;
+import io.coordination.test.JobStoreContract;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
-import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Lane;
 import io.coordination.channel.Member;
@@ -37,7 +36,7 @@ final class ContractNode {
             bodies.add(body);
             receivedMessages.add(new String(body.bytes(), UTF_8));
         });
-        Channel.Subscription unused = channel.watch(changes::add);
+        channel.watch(changes::add);
     }
 
     void send(ContractNode to, Lane lane, String text) {

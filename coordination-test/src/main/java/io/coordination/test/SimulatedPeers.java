@@ -131,8 +131,7 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
 
     private PeerLeaseStore createPeerStore(ProcessId process, TimeSource timeSource) {
         PeerLeaseStore peerStore = new PeerLeaseStoreBuilder(process, group, timeSource, time, this::deliver).build();
-        WakeUps.Subscription unused =
-                peerStore.subscribe(resource -> listeners.forEach(listener -> listener.accept(resource)));
+        peerStore.subscribe(resource -> listeners.forEach(listener -> listener.accept(resource)));
         return peerStore;
     }
 

@@ -137,7 +137,7 @@ public final class DeadLettersEndpoint {
         String outcome = "The dead letters are being redelivered.";
         try {
             for (DeadLetter letter : matching) {
-                Object unused = deadLetters.redeliver(letter);
+                deadLetters.redeliver(letter);
                 given++;
             }
         } catch (MessageRefusedException | IllegalStateException refused) {

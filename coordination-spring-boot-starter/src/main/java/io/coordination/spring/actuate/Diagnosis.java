@@ -10,6 +10,7 @@ import io.coordination.spring.permits.PermitLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -19,6 +20,7 @@ import org.springframework.beans.factory.BeanFactory;
  * state, so it also works while the store is unavailable. Thread-safe.
  *
  * @param leaderTimeout how long a group may have no leader before this is reported as a problem
+ * @param workProblems the problems of listeners, operations and jobs, which may read the store. The dashboard reads them once for all instances, so they are not among the {@link #findings}
  * @hidden
  */
 @Internal
@@ -31,7 +33,22 @@ public record Diagnosis(
         @Nullable MessagesView messages,
         @Nullable InstanceCoordinator coordinator,
         @Nullable PermitLimits permits,
-        Duration leaderTimeout) {
+        Duration leaderTimeout,
+        Supplier<List<Finding>> workProblems) {
+
+    /** Creates a diagnosis that knows no problems of stored work. */
+    public Diagnosis(
+            CoordinationNode node,
+            DistributedLockManager locks,
+            @Nullable ThreadedLeaseStore store,
+            @Nullable PeerStatus peers,
+            @Nullable OperationsView operations,
+            @Nullable MessagesView messages,
+            @Nullable InstanceCoordinator coordinator,
+            @Nullable PermitLimits permits,
+            Duration leaderTimeout) {
+        this(node, locks, store, peers, operations, messages, coordinator, permits, leaderTimeout, List::of);
+    }
 
     private static final String STORE_ID_PREFIX = "store ";
     private static final String VOTING_ID_PREFIX = "voting ";
@@ -78,6 +95,11 @@ public record Diagnosis(
                 beans.getBeanProvider(InstanceCoordinator.class).getIfUnique(),
                 beans.getBeanProvider(PermitLimits.class).getIfUnique(),
                 leaderTimeout);
+    }
+
+    public Diagnosis withWorkProblems(Supplier<List<Finding>> value) {
+        return new Diagnosis(
+                node, locks, store, peers, operations, messages, coordinator, permits, leaderTimeout, value);
     }
 
     /** {@return the id of the finding that another instance is unreachable} */

@@ -52,6 +52,7 @@ final class HealthCheck {
         checkStoreSettings(diagnosis.store(), problems);
         List<Finding> findings = diagnosis.findings(totals);
         problems.addAll(describe(findings));
+        problems.addAll(describe(diagnosis.workProblems().get()));
         addStoreProblem(diagnosis.store(), details);
         addOperations(diagnosis.operations(), details, problems);
         addMessages(diagnosis.messages(), details);

@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.runtime.Workers;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.instance.NodeIdClaim;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
@@ -17,7 +18,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /** Beans shared by several auto-configurations. */
 @Configuration(proxyBeanMethods = false)
@@ -54,22 +54,12 @@ final class CommonConfiguration {
     static Optional<Executor> createVirtualThreadExecutor(String prefix, Environment environment) {
         return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
                         && Runtime.version().feature() >= 21
-                ? Optional.of(new VirtualThreadTaskExecutor(prefix))
+                ? Optional.of(Workers.virtual(prefix))
                 : Optional.empty();
     }
 
     /** Returns an executor for application callbacks. */
     static Executor createCallbackExecutor(Environment environment) {
-        Executor virtualExecutor =
-                createVirtualThreadExecutor("coordination-", environment).orElse(null);
-        if (virtualExecutor == null) {
-            return Callbacks.defaultExecutor();
-        }
-        // A virtual thread would otherwise inherit the context class loader of whichever thread starts it
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        return task -> virtualExecutor.execute(() -> {
-            Thread.currentThread().setContextClassLoader(loader);
-            task.run();
-        });
+        return createVirtualThreadExecutor("coordination-", environment).orElseGet(Callbacks::defaultExecutor);
     }
 }

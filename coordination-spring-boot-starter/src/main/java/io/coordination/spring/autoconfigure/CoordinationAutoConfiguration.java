@@ -7,6 +7,7 @@ import io.coordination.lock.LocalLeaseStore;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockObserver;
 import io.coordination.lock.LockedWorkListener;
+import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.lock.WakeUps;
 import io.coordination.lock.internal.FencingListener;
 import io.coordination.lock.internal.WaitTracer;
@@ -20,6 +21,7 @@ import io.coordination.spring.autoconfigure.internal.binding.EnvironmentVariable
 import io.coordination.spring.autoconfigure.internal.binding.NamedSection;
 import io.coordination.spring.autoconfigure.internal.binding.StrictBindHandlerAdvisor;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.autoconfigure.internal.instance.NodeIdClaim;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ShutdownAwaiter;
@@ -27,7 +29,9 @@ import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSettin
 import io.coordination.spring.autoconfigure.internal.startup.CoordinationFailureAnalyzer;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.method.LockSettings;
+import io.coordination.store.StoreProvider;
 import io.coordination.time.TimeSource;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -38,10 +42,12 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -55,6 +61,42 @@ import org.springframework.util.function.SingletonSupplier;
 public final class CoordinationAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(CoordinationAutoConfiguration.class);
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnBean(StoreProvider.class)
+    static class ProvidedStore {
+
+        /** The maximum time to wait for a response from the store. */
+        private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+        @Bean(destroyMethod = "close")
+        @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
+        ThreadedLeaseStore coordinationLeaseStore(
+                StoreProvider provider, LocalInstance instance, ObjectProvider<NodeIdClaim> claims) {
+            ThreadedLeaseStore store = new ThreadedLeaseStore(
+                    provider.leases(),
+                    "coordination-" + provider.name(),
+                    TIMEOUT,
+                    instance.time(),
+                    instance.scheduler());
+            // Do not wait for the store a second time
+            Throwable failure = claims.stream()
+                    .flatMap(claim -> claim.failure().stream())
+                    .findAny()
+                    .orElse(null);
+            String warning = failure == null ? store.warning() : null;
+            Throwable problem = failure == null ? store.problem() : failure;
+            if (problem != null) {
+                log.warn(
+                        "The store {} does not respond, and no lock is granted until it does: {}",
+                        provider.name(),
+                        problem.toString());
+            } else if (warning != null) {
+                log.warn(warning);
+            }
+            return store;
+        }
+    }
 
     @Bean
     static StrictBindHandlerAdvisor coordinationStrictBinding(
@@ -88,9 +130,7 @@ public final class CoordinationAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     CoordinationNode coordinationNode(
-            ObjectProvider<LeaseStore> stores,
-            ObjectProvider<StoreDescription> descriptions,
-            LocalInstance localInstance) {
+            ObjectProvider<LeaseStore> stores, ObjectProvider<StoreProvider> providers, LocalInstance localInstance) {
         String id = localInstance.nodeId();
         LeaseStore store = findUniqueStore(stores);
         if (store instanceof LocalLeaseStore) {
@@ -98,9 +138,11 @@ public final class CoordinationAutoConfiguration {
         } else if (store instanceof PeerLeaseStore) {
             return new CoordinationNode(id, "peers", "cluster " + localInstance.cluster());
         }
-        StoreDescription description = descriptions.getIfAvailable(() ->
-                new StoreDescription(store == null ? "custom" : store.getClass().getSimpleName(), "custom"));
-        return new CoordinationNode(id, description.name(), description.scope());
+        StoreProvider provider = store instanceof ThreadedLeaseStore ? providers.getIfAvailable() : null;
+        return provider != null
+                ? new CoordinationNode(id, provider.name(), provider.scope())
+                : new CoordinationNode(
+                        id, store == null ? "custom" : store.getClass().getSimpleName(), "custom");
     }
 
     @Bean
@@ -111,6 +153,7 @@ public final class CoordinationAutoConfiguration {
             CoordinationNode node,
             LocalInstance localInstance,
             ObjectProvider<LeaseStore> stores,
+            ObjectProvider<StoreProvider> providers,
             ObjectProvider<WakeUps> wakeUps,
             ObjectProvider<LockObserver> observers,
             ObjectProvider<LockedWorkListener> workListeners,
@@ -140,6 +183,9 @@ public final class CoordinationAutoConfiguration {
             builder.store(store);
         }
         wakeUps.ifUnique(builder::wakeUps);
+        if (store instanceof ThreadedLeaseStore) {
+            providers.ifAvailable(provider -> provider.wakeUps().ifPresent(builder::wakeUps));
+        }
         fencing.ifUnique(builder::fencing);
         waitTracer.ifUnique(builder::waitTracer);
         journal.ifUnique(operations -> builder.guard(operations.leaseGuard()));

@@ -3,20 +3,23 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.channel.Channel;
 import io.coordination.channel.PeerChannel;
 import io.coordination.discovery.Discovery;
-import io.coordination.discovery.Mailbox;
-import io.coordination.discovery.Registry;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LeaseStore;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
+import io.coordination.spring.autoconfigure.internal.instance.ClusterName;
 import io.coordination.spring.autoconfigure.internal.instance.Links;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.autoconfigure.internal.instance.NodeIdClaim;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ShutdownAwaiter;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
-import io.coordination.spring.autoconfigure.internal.store.JdbcWakeUps;
 import io.coordination.stomp.DirectLinks;
 import io.coordination.stomp.StompTransport;
+import io.coordination.store.StoreDiscovery;
+import io.coordination.store.StoreProvider;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,13 +27,15 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration for links between instances that have no member list and instead discover each other through the
- * database or Redis that stores their locks.
+ * store of their locks.
  */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
@@ -39,8 +44,8 @@ import org.springframework.context.annotation.Bean;
             JdbcLocksAutoConfiguration.class,
             RedisLocksAutoConfiguration.class
         })
-@ConditionalOnBean(name = "coordinationPolledLeaseStore")
-@ConditionalOnMissingBean(Channel.class)
+@ConditionalOnBean(StoreProvider.class)
+@ConditionalOnMissingBean({Channel.class, LeaseStore.class, DistributedLockManager.class})
 @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
 public final class CoordinationDiscoveryAutoConfiguration {
 
@@ -48,20 +53,37 @@ public final class CoordinationDiscoveryAutoConfiguration {
     private static final long STORE_TIMEOUT_SECONDS = 3;
 
     @Bean
+    StoreDiscovery coordinationStoreDiscovery(
+            StoreProvider provider, CoordinationProperties properties, Environment environment) {
+        return provider.discovery(ClusterName.of(properties, environment))
+                .orElseThrow(
+                        () -> new InvalidConfigurationPropertyValueException(
+                                "coordination.peers.enabled",
+                                true,
+                                "The store " + provider.name()
+                                        + " has no discovery, so messages and elections would not reach the other instances. List them in coordination.peers.members, or set this property to false."));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(Channel.class)
+    NodeIdClaim coordinationNodeIdClaim(StoreDiscovery store) {
+        return new NodeIdClaim(store.registry(), store.reservations());
+    }
+
+    @Bean
     Discovery coordinationDiscovery(
             CoordinationProperties properties,
             LocalInstance localInstance,
             ObjectProvider<SslBundles> bundles,
-            Registry registry,
-            Mailbox mailbox) {
+            StoreDiscovery store) {
         Peers peers = properties.peers();
         AtomicReference<PeerChannel> channel = new AtomicReference<>();
         StompTransport transport = peers.direct() ? Links.createTransport(peers, 0, bundles, channel) : null;
         Discovery discovery = new Discovery(
                 localInstance.id(),
                 localInstance.cluster(),
-                registry,
-                mailbox,
+                store.registry(),
+                store.mailbox(),
                 new DirectLinks(transport, peers.advertise()),
                 Links.createSecurity(peers, bundles),
                 localInstance.time(),
@@ -72,18 +94,21 @@ public final class CoordinationDiscoveryAutoConfiguration {
     }
 
     @Bean(destroyMethod = "close")
-    PeerChannel coordinationChannel(
-            Discovery discovery, ApplicationEvents events, ObjectProvider<JdbcWakeUps> wakeUps) {
-        wakeUps.ifAvailable(jdbcWakeUps -> jdbcWakeUps.useDiscoveredLinks(discovery.channel()));
-        Channel.Subscription unused = discovery.channel().watch(events::onMemberChanged);
+    PeerChannel coordinationChannel(Discovery discovery, ApplicationEvents events, StoreDiscovery store) {
+        store.useLinks(discovery.channel());
+        discovery.channel().watch(events::onMemberChanged);
         return discovery.channel();
     }
 
     @Bean
     CoordinationLifecycle coordinationDiscoveryLifecycle(
-            Discovery discovery, ShutdownAwaiter waits, ApplicationContext context) {
+            Discovery discovery, NodeIdClaim claim, ShutdownAwaiter waits, ApplicationContext context) {
         return Links.createLifecycle(context, discovery.channel()::start)
-                .onEveryStart(() -> withTimeout(discovery.register()).join())
+                .onEveryStart(() -> {
+                    withTimeout(discovery.register()).join();
+                    // The registration protects the node id from now on
+                    claim.close();
+                })
                 .onPause(() -> withTimeout(discovery.unregister()))
                 .onClose(() -> {
                     waits.withStoreTimeout(discovery.unregister()).join();

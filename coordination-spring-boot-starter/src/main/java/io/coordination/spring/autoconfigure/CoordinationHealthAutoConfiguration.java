@@ -4,6 +4,8 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.Boot3HealthIndicator;
 import io.coordination.spring.actuate.CoordinationHealthIndicator;
 import io.coordination.spring.actuate.Diagnosis;
+import io.coordination.spring.actuate.internal.RecentWorkProblems;
+import io.coordination.time.TimeSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -32,8 +34,12 @@ public final class CoordinationHealthAutoConfiguration {
     static final String BEAN_NAME = "coordinationHealthIndicator";
 
     private static Diagnosis createDiagnosis(BeanFactory beans) {
-        return Diagnosis.of(
-                beans, beans.getBean(CoordinationProperties.class).page().slow());
+        CoordinationProperties properties = beans.getBean(CoordinationProperties.class);
+        return Diagnosis.of(beans, properties.page().slow())
+                .withWorkProblems(new RecentWorkProblems(
+                        beans,
+                        beans.getBean(TimeSource.class),
+                        properties.page().hideData()));
     }
 
     @Configuration(proxyBeanMethods = false)

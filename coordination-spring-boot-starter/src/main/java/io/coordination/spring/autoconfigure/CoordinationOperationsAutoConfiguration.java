@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.SpringTransactions;
+import io.coordination.jdbc.internal.connection.PoolState;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationExecutorBuilder;
@@ -12,7 +13,6 @@ import io.coordination.spring.actuate.OperationsView;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ShutdownAwaiter;
-import io.coordination.spring.autoconfigure.internal.store.HikariPools;
 import io.coordination.spring.metrics.ObservedOperations;
 import io.coordination.spring.metrics.OperationObservationConvention;
 import io.coordination.spring.metrics.TurnTimes;
@@ -135,7 +135,7 @@ public final class CoordinationOperationsAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean
         SpringTransactions coordinationTransactions() {
-            return new SpringTransactions(HikariPools::hasSpareConnection);
+            return new SpringTransactions(PoolState::hasSpareConnection);
         }
     }
 

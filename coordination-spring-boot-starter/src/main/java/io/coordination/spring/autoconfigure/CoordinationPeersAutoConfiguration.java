@@ -20,6 +20,7 @@ import io.coordination.spring.autoconfigure.internal.instance.PeerReadiness;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
+import io.coordination.store.StoreProvider;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ public final class CoordinationPeersAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     @ConditionalOnSetting(name = "coordination.store", havingValue = "peers", matchIfMissing = true)
-    @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
+    @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class, StoreProvider.class})
     PeerLeaseStore coordinationLeaseStore(
             CoordinationProperties properties, LocalInstance instance, PeerGroup group, Channel channel) {
         Peers peers = properties.peers();

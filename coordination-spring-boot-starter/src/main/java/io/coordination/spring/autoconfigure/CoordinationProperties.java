@@ -488,8 +488,7 @@ public record CoordinationProperties(
      * Database settings.
      *
      * @param dataSource Name of the DataSource bean to use for locks if there are several. Defaults to the only or
-     *     primary bean. Locks use a non-primary bean directly; otherwise they open their own connections with the
-     *     bean's settings.
+     *     primary bean. Locks open their own connections with the bean's settings.
      * @param lockTable Table in which coordination.store=jdbc stores the holder of each lock.
      * @param fenceTable Table in which the fencing guard stores the largest token of each lock.
      * @param inboxTable Table in which subscribers record the messages they have handled.

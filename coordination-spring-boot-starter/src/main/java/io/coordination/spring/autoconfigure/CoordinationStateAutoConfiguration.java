@@ -68,7 +68,7 @@ public final class CoordinationStateAutoConfiguration {
                     .scheduler(instance.scheduler());
             channel.ifUnique(builder::channel);
             ConnectionStateSynchronizer connections = builder.build();
-            Object unused = connections.watch(events::onConnectionChanged);
+            connections.watch(events::onConnectionChanged);
             return connections;
         }
 

@@ -1,12 +1,15 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.JdbcJournal;
 import io.coordination.jdbc.JournalTable;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.journal.DurableOperations;
 import io.coordination.journal.Journal;
 import io.coordination.journal.JournalContext;
 import io.coordination.journal.ValueCodec;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationObserver;
 import io.coordination.runtime.Workers;
@@ -46,7 +49,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
@@ -76,6 +78,7 @@ public final class DurableOperationsAutoConfiguration {
             ObjectProvider<AtomicOperationExecutor> executor,
             ObjectProvider<DistributedLockManager> locks,
             ObjectProvider<OperationObserver> observers,
+            ObjectProvider<InstanceCoordinator> coordinators,
             TypePolicy typePolicy,
             WorkContext workContext,
             Environment environment) {
@@ -99,7 +102,15 @@ public final class DurableOperationsAutoConfiguration {
                 instance.time(),
                 instance.scheduler(),
                 typePolicy,
-                workContext));
+                workContext,
+                lock -> isLeaderLock(lock, coordinators)));
+    }
+
+    private static boolean isLeaderLock(Resource lock, ObjectProvider<InstanceCoordinator> coordinators) {
+        return lock.name().equals("leader")
+                && coordinators.stream()
+                        .flatMap(coordinator -> coordinator.groups().stream())
+                        .anyMatch(group -> group.group().equals(lock.key()));
     }
 
     private static <T> Supplier<T> requireLazily(ObjectProvider<T> provider, String errorMessage) {
@@ -169,7 +180,7 @@ public final class DurableOperationsAutoConfiguration {
                 CoordinationProperties properties,
                 LocalInstance instance) {
             DurableOperationProperties durable = properties.operations().durable();
-            boolean isCreationDeferred = databases.createJournalTables(durable.table());
+            databases.createTables(Feature.OPERATION, databases.forApplication());
             JdbcJournal journal = new JdbcJournal(
                     databases.forApplication(),
                     transactions.getIfUnique(),
@@ -177,20 +188,17 @@ public final class DurableOperationsAutoConfiguration {
                     instance.nodeId(),
                     durable.settings());
             try {
-                if (!isCreationDeferred) {
-                    journal.check();
-                }
-            } catch (IllegalStateException unusable) {
+                databases
+                        .initializer(databases.forApplication())
+                        .require(databases.tables(Feature.OPERATION), journal::check)
+                        .ifPresent(failure -> log.warn(
+                                "The database does not respond. Durable operations cannot begin until it does: {}",
+                                failure.toString()));
+            } catch (InvalidConfigurationPropertyValueException unusable) {
                 journal.close();
-                throw new InvalidConfigurationPropertyValueException(
-                        "coordination.operations.durable.table",
-                        durable.table(),
-                        String.valueOf(unusable.getMessage()));
-            } catch (DataAccessException unavailable) {
-                log.warn(
-                        "The database does not respond. Durable operations cannot begin until it does: {}",
-                        unavailable.toString());
+                throw unusable;
             }
+
             return journal;
         }
     }

@@ -45,7 +45,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
-import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
@@ -152,10 +151,10 @@ public final class DurableTopicsAutoConfiguration {
             JdbcDurableStore durableStore,
             @Nullable TableInitializerBean initializerBean,
             Consumer<String> onHeadersProblem) {
-        if (initializerBean != null && initializerBean.initializer().isPending()) {
-            throw new CannotGetJdbcConnectionException(
-                    "The tables of durable topics will be created as soon as the database responds.");
+        if (initializerBean != null) {
+            initializerBean.requireCreated();
         }
+
         Optional<String> problem = durableStore.findProblem();
         problem.ifPresent(reason -> log.warn(
                 "Without the tables of durable topics, durable messages work as in release 0.2: they are deleted when the running"

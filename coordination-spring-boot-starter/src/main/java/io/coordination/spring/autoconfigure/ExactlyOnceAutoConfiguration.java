@@ -77,7 +77,7 @@ public final class ExactlyOnceAutoConfiguration {
                     properties,
                     durableTopics.names(),
                     members(channel),
-                    () -> tables.stream().allMatch(table -> table.initializer().isEmbeddedDatabase()));
+                    () -> tables.stream().allMatch(TableInitializerBean::isEmbedded));
             listeners.forEach(warnings::warnAbout);
             sweeper.start(listeners.size());
         });

@@ -2,11 +2,11 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer.Table;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.spring.internal.fencing.FenceSweeper;
 import io.coordination.spring.internal.fencing.FencedManagers;
@@ -49,7 +49,7 @@ public final class JdbcFencingAutoConfiguration {
     @Conditional(SingleDataSourceCondition.class)
     @ConditionalOnMissingBean(name = "coordinationFenceTableInitializer")
     TableInitializerBean coordinationFenceTableInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.tableInitializer(Table.FENCE, databases.lockDataSource()));
+        return new TableInitializerBean(databases, Feature.FENCE, databases.lockDataSource());
     }
 
     @Bean
@@ -58,7 +58,7 @@ public final class JdbcFencingAutoConfiguration {
     @DependsOnDatabaseInitialization
     JdbcFencingGuard coordinationJdbcFencingGuard(DataSources databases) {
         FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
-        return new JdbcFencingGuard(databases.forTransactions(Table.FENCE), table);
+        return new JdbcFencingGuard(databases.forTransactions(Feature.FENCE), table);
     }
 
     /** Lazy, so that an application without fenced locks has neither its connection nor its timer. */

@@ -3,11 +3,11 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.causal.Inbox;
 import io.coordination.jdbc.InboxTable;
 import io.coordination.jdbc.JdbcInbox;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer.Table;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -46,7 +46,7 @@ public final class JdbcInboxAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "coordinationInboxTableInitializer")
     TableInitializerBean coordinationInboxTableInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.tableInitializer(Table.INBOX, databases.lockDataSource()));
+        return new TableInitializerBean(databases, Feature.INBOX, databases.lockDataSource());
     }
 
     @Bean
@@ -54,6 +54,6 @@ public final class JdbcInboxAutoConfiguration {
     JdbcInbox coordinationJdbcInbox(
             DataSources databases, PlatformTransactionManager transactions, LocalInstance instance) {
         InboxTable table = new InboxTable(databases.jdbc.inboxTable());
-        return new JdbcInbox(databases.forTransactions(Table.INBOX), transactions, instance.nodeId(), table);
+        return new JdbcInbox(databases.forTransactions(Feature.INBOX), transactions, instance.nodeId(), table);
     }
 }

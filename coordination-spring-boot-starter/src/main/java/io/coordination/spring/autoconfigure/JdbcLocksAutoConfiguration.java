@@ -4,42 +4,45 @@ import io.coordination.channel.Channel;
 import io.coordination.discovery.Discovery;
 import io.coordination.discovery.Mailbox;
 import io.coordination.jdbc.FallbackMailbox;
+import io.coordination.jdbc.JdbcJobStore;
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.JdbcRegistry;
+import io.coordination.jdbc.JobTable;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.PostgresWakeUps;
 import io.coordination.jdbc.TableMailbox;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableInitializer;
+import io.coordination.job.JobStore;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.PolledLeaseStore;
-import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.spring.autoconfigure.internal.instance.ClusterName;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.instance.NodeIdClaim;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
+import io.coordination.spring.autoconfigure.internal.store.BeanStoreProvider;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.JdbcWakeUps;
 import io.coordination.spring.autoconfigure.internal.store.LockConnections;
 import io.coordination.spring.autoconfigure.internal.store.LockTableSweeper;
 import io.coordination.spring.autoconfigure.internal.store.PoolAddress;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
-import java.sql.SQLException;
-import java.util.Optional;
+import io.coordination.spring.job.FallbackJobStore;
+import io.coordination.store.StoreProvider;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -49,9 +52,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Auto-configuration for locks and instance registration in a database. Enabled by {@code coordination.store=jdbc}. */
@@ -67,11 +68,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ConditionalOnSetting(name = "coordination.store", havingValue = "jdbc")
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DependsOnDatabaseInitialization.class})
 @Conditional(JdbcLocksAutoConfiguration.OnDatabaseCondition.class)
-@ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
+@ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class, StoreProvider.class})
 @Import({CommonConfiguration.class, DataSources.class, DatabaseInitializationDependencyConfigurer.class})
 public final class JdbcLocksAutoConfiguration {
-
-    private static final Logger log = LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class);
 
     /** Matches if the application has a database, through JDBC or R2DBC. */
     static final class OnDatabaseCondition extends AnyNestedCondition {
@@ -95,20 +94,46 @@ public final class JdbcLocksAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = DataSources.LOCK_TABLE_BEAN)
         TableInitializerBean coordinationLockTableInitializer(DataSources databases) {
-            return new TableInitializerBean(databases.lockTableInitializer());
+            return new TableInitializerBean(databases, Feature.LOCK, databases.lockDataSource());
         }
     }
 
     @Bean
-    StoreDescription coordinationStoreDescription(DataSources databases) {
-        return new StoreDescription("jdbc", "table " + databases.jdbc.lockTable());
+    StoreProvider coordinationStoreProvider(DataSources databases, BeanFactory beans) {
+        return new BeanStoreProvider<>(
+                "jdbc",
+                "table " + databases.jdbc.lockTable(),
+                beans,
+                JdbcWakeUps.class,
+                JdbcRegistry.class,
+                links -> beans.getBean(JdbcWakeUps.class).useDiscoveredLinks(links),
+                () -> createJobStore(databases, beans.getBean(LockConnections.class)));
+    }
+
+    private static JobStore createJobStore(DataSources databases, LockConnections connections) {
+        databases.createTables(Feature.JOB, databases.lockDataSource());
+        TableInitializer initializer = databases.initializer(databases.lockDataSource());
+        JdbcJobStore store = new JdbcJobStore(
+                connections.dataSource(),
+                new JobTable(databases.jdbc.jobTable(), databases.application),
+                DataSources.DATABASE_TIMEOUT);
+        return new FallbackJobStore(
+                store, () -> initializer.isPending(databases.tables(Feature.JOB)), JobsAutoConfiguration.TIME_SOURCE);
     }
 
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
-    LockConnections coordinationLockConnections(DataSources databases) {
-        databases.createLockTable();
+    LockConnections coordinationLockConnections(DataSources databases, BeanFactory beans) {
+        if (!beans.containsBean(DataSources.LOCK_TABLE_BEAN)) {
+            databases.createTables(Feature.LOCK, databases.lockDataSource());
+        }
         return LockConnections.of(databases);
+    }
+
+    @Bean
+    SmartInitializingSingleton coordinationDatabaseSwitch(
+            LockConnections connections, ObjectProvider<DistributedLockManager> locks) {
+        return () -> locks.ifUnique(connections::endLeasesOnSwitch);
     }
 
     @Bean(destroyMethod = "close")
@@ -133,37 +158,15 @@ public final class JdbcLocksAutoConfiguration {
             ObjectProvider<NodeIdClaim> claims) {
         LockTable table = databases.lockTable();
         JdbcLeaseStore store =
-                new JdbcLeaseStore(connections.statements(), table, DataSources.DATABASE_TIMEOUT, wakeUps.shared());
-        Optional<RuntimeException> outage = claims.stream()
-                .flatMap(claim -> claim.failure().stream())
-                .filter(TableInitializer::isConnectionFailure)
-                .findAny();
-        if (outage.isPresent()) {
-            warnAboutOutage(NestedExceptionUtils.getMostSpecificCause(outage.get()));
-            return store;
-        }
-        boolean isCreationDeferred = databases.lockTableInitializer().isDeferred();
-        try {
-            store.check();
-            String warning = store.warning();
-            if (warning != null) {
-                log.warn(warning);
-            }
-        } catch (IllegalStateException missing) {
-            if (isCreationDeferred) {
-                log.warn("Locks cannot be granted yet: {}", missing.getMessage());
-            } else {
-                throw new InvalidConfigurationPropertyValueException(
-                        "coordination.jdbc.lock-table", table.name(), String.valueOf(missing.getMessage()));
-            }
-        } catch (SQLException | DataAccessException unavailable) {
-            warnAboutOutage(unavailable);
-        }
+                new JdbcLeaseStore(connections.dataSource(), table, DataSources.DATABASE_TIMEOUT, wakeUps.shared());
+        TableInitializer initializer = databases.initializer(databases.lockDataSource());
+        claims.ifAvailable(claim -> claim.failure().ifPresent(initializer::onFailure));
+        // The lease store that wraps this one reports an outage
+        initializer
+                .require(databases.tables(Feature.LOCK), store::check)
+                .ifPresent(failure -> LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class)
+                        .debug("The lock table could not be checked", failure));
         return store;
-    }
-
-    private static void warnAboutOutage(Throwable failure) {
-        log.warn("The database does not respond, and no lock is granted until it does: {}", failure.toString());
     }
 
     @Bean(destroyMethod = "close")
@@ -172,17 +175,11 @@ public final class JdbcLocksAutoConfiguration {
                 store, store::free, wakeUps.shared(), "coordination-free-locks", instance.time(), instance.scheduler());
     }
 
-    @Bean(destroyMethod = "close")
-    ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore store, LocalInstance instance) {
-        return new ThreadedLeaseStore(
-                store, "coordination-jdbc", DataSources.DATABASE_TIMEOUT, instance.time(), instance.scheduler());
-    }
-
     /** Removes old rows, because many applications lock keys that are never used again. */
     @Bean(destroyMethod = "close")
     @Lazy(false)
     LockTableSweeper coordinationLockTableSweeper(JdbcLeaseStore store, LocalInstance instance) {
-        return new LockTableSweeper(store, instance);
+        return new LockTableSweeper(store, instance.time(), instance.scheduler());
     }
 
     @Bean
@@ -193,21 +190,14 @@ public final class JdbcLocksAutoConfiguration {
             LockConnections connections,
             CoordinationProperties properties,
             Environment environment) {
-        if (!PoolAddress.isEmbedded(PoolAddress.readConnectionSettings(databases.lockDataSource()))) {
+        if (!PoolAddress.hasEmbeddedUrl(databases.lockDataSource())) {
             ClusterName.warnIfMissing(properties, environment);
         }
         return new JdbcRegistry(
-                connections.statements(),
+                connections.dataSource(),
                 databases.lockTable(),
                 ClusterName.of(properties, environment),
                 DataSources.DATABASE_TIMEOUT);
-    }
-
-    @Bean
-    @ConditionalOnMissingBean(Channel.class)
-    @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
-    NodeIdClaim coordinationNodeIdClaim(@Qualifier("coordinationRegistry") JdbcRegistry registry) {
-        return new NodeIdClaim(registry, registry);
     }
 
     @Bean
@@ -216,15 +206,16 @@ public final class JdbcLocksAutoConfiguration {
     @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
     Mailbox coordinationMailbox(DataSources databases, LockConnections connections, JdbcWakeUps wakeUps) {
         MailboxTable table = new MailboxTable(databases.jdbc.mailboxTable());
+        Runnable createTable = () -> databases.createTables(Feature.MAILBOX, databases.lockDataSource());
         PostgresWakeUps postgres = wakeUps.postgres();
         if (postgres != null) {
-            return postgres.mailbox(table, databases::createMailboxTable);
+            return postgres.mailbox(table, createTable);
         }
         if (wakeUps.mayBePostgres()) {
             return FallbackMailbox.withoutListening(
-                    connections.statements(), table, DataSources.DATABASE_TIMEOUT, databases::createMailboxTable);
+                    connections.dataSource(), table, DataSources.DATABASE_TIMEOUT, createTable);
         }
-        databases.createMailboxTable();
-        return new TableMailbox(connections.statements(), table, DataSources.DATABASE_TIMEOUT);
+        createTable.run();
+        return new TableMailbox(connections.dataSource(), table, DataSources.DATABASE_TIMEOUT);
     }
 }

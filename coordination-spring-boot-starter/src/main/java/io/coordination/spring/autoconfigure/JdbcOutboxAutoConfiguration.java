@@ -4,6 +4,7 @@ import io.coordination.causal.Outbox;
 import io.coordination.causal.Publishing;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.binding.EnvironmentVariables;
 import io.coordination.spring.autoconfigure.internal.binding.NamedSection;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
@@ -11,10 +12,8 @@ import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurati
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer.Table;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.spring.internal.stored.OnceListenerTopics;
-import java.util.Map;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -31,7 +30,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
@@ -40,7 +38,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -60,13 +57,13 @@ public final class JdbcOutboxAutoConfiguration {
     @Bean
     @Conditional(OnOwnDurableTopicCondition.class)
     TableInitializerBean coordinationOutboxTableInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.tableInitializer(Table.OUTBOX, databases.forApplication()));
+        return new TableInitializerBean(databases, Feature.OUTBOX, databases.forApplication());
     }
 
     @Bean
     @Conditional(OnOwnDurableTopicCondition.class)
     TableInitializerBean coordinationDurableTablesInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.tableInitializer(Table.DURABLE, databases.forApplication()));
+        return new TableInitializerBean(databases, Feature.TOPICS, databases.forApplication());
     }
 
     @Bean
@@ -83,18 +80,13 @@ public final class JdbcOutboxAutoConfiguration {
             // The outbox stays unused until the database shows a durable topic, and then its table exists
             return outbox;
         }
-        try {
-            Map<?, ?> unused = outbox.owners();
-        } catch (IllegalStateException missing) {
-            if (!table.initializer().isDeferred()) {
-                throw new InvalidConfigurationPropertyValueException(
-                        "coordination.jdbc.outbox-table", name, String.valueOf(missing.getMessage()));
-            }
-        } catch (DataAccessException unavailable) {
-            log.warn(
-                    "The database does not respond. Durable messages cannot be published until it does: {}",
-                    unavailable.toString());
-        }
+        databases
+                .initializer(table.target())
+                .require(databases.tables(Feature.OUTBOX), outbox::owners)
+                .ifPresent(failure -> log.warn(
+                        "The database does not respond. Durable messages cannot be published until it does: {}",
+                        failure.toString()));
+
         return outbox;
     }
 

@@ -1,8 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
-import io.coordination.jdbc.JdbcJobStore;
-import io.coordination.jdbc.JobTable;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobStore;
 import io.coordination.job.LocalJobStore;
@@ -11,7 +9,6 @@ import io.coordination.peer.PeerGroup;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
 import io.coordination.peerjob.PeerJobStore;
-import io.coordination.redis.RedisJobStore;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
@@ -21,17 +18,13 @@ import io.coordination.spring.adapter.ShedLockJobs;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
-import io.coordination.spring.autoconfigure.internal.store.DataSources;
-import io.coordination.spring.autoconfigure.internal.store.LockConnections;
-import io.coordination.spring.autoconfigure.internal.store.RedisConnections;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer;
 import io.coordination.spring.internal.context.LostTickSpans;
-import io.coordination.spring.job.FallbackJobStore;
 import io.coordination.spring.job.JobAdvicePostProcessor;
 import io.coordination.spring.job.JobFinder;
 import io.coordination.spring.job.JobTaskScheduler;
 import io.coordination.spring.job.JobTasks;
 import io.coordination.spring.job.ScheduledCalls;
+import io.coordination.store.StoreProvider;
 import io.coordination.time.TimeSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,8 +49,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
-import org.springframework.data.redis.connection.RedisConnectionFactory;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -157,33 +148,13 @@ public final class JobsAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBean(name = "coordinationLockConnections")
-    @ConditionalOnClass(JdbcTemplate.class)
-    static class Database {
-
+    @ConditionalOnBean(StoreProvider.class)
+    static class ProvidedStore {
         @Bean
         @Lazy
         @ConditionalOnMissingBean
-        JobStore coordinationJobStore(DataSources databases, LockConnections connections) {
-            TableInitializer initializer = databases.createJobTable();
-            JdbcJobStore store = new JdbcJobStore(
-                    connections.statements(),
-                    new JobTable(databases.jdbc.jobTable(), databases.application),
-                    DataSources.DATABASE_TIMEOUT);
-            return new FallbackJobStore(store, initializer::isPending, TIME_SOURCE);
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBean(name = "coordinationRedisLeaseStore")
-    @ConditionalOnClass(RedisConnectionFactory.class)
-    static class Redis {
-
-        @Bean
-        @Lazy
-        @ConditionalOnMissingBean
-        JobStore coordinationJobStore(RedisConnections redis) {
-            return new RedisJobStore(redis.dedicated(), redis.prefix);
+        JobStore coordinationJobStore(StoreProvider provider, ObjectProvider<CoordinationNode> node) {
+            return provider.jobs().orElseGet(() -> createInMemoryStore(node.getObject()));
         }
     }
 

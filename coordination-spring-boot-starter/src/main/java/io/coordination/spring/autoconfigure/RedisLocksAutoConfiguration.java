@@ -4,7 +4,7 @@ import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.PolledLeaseStore;
-import io.coordination.lock.ThreadedLeaseStore;
+import io.coordination.redis.RedisJobStore;
 import io.coordination.redis.RedisLeaseStore;
 import io.coordination.redis.RedisMailbox;
 import io.coordination.redis.RedisRegistry;
@@ -12,19 +12,16 @@ import io.coordination.redis.RedisStateStore;
 import io.coordination.redis.RedisWakeUps;
 import io.coordination.spring.autoconfigure.internal.instance.ClusterName;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
-import io.coordination.spring.autoconfigure.internal.instance.NodeIdClaim;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
+import io.coordination.spring.autoconfigure.internal.store.BeanStoreProvider;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.RedisConnections;
 import io.coordination.spring.autoconfigure.internal.store.RedisOrJdbcStateStore;
 import io.coordination.state.SharedStateStore;
-import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.coordination.store.StoreProvider;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -35,8 +32,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
-import org.springframework.dao.DataAccessResourceFailureException;
-import org.springframework.dao.QueryTimeoutException;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.util.ClassUtils;
@@ -55,11 +50,6 @@ import org.springframework.util.ClassUtils;
 @Import({CommonConfiguration.class, RedisConnections.class})
 public final class RedisLocksAutoConfiguration {
 
-    private static final Logger log = LoggerFactory.getLogger(RedisLocksAutoConfiguration.class);
-
-    /** The maximum time to wait for a reply from Redis. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
     @Bean
     @ConditionalOnMissingBean(SharedStateStore.class)
     @DependsOnDatabaseInitialization
@@ -77,12 +67,19 @@ public final class RedisLocksAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
+    @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class, StoreProvider.class})
     static class Locks {
 
         @Bean
-        StoreDescription coordinationStoreDescription(RedisConnections redis) {
-            return new StoreDescription("redis", "keys " + redis.prefix + ":*");
+        StoreProvider coordinationStoreProvider(RedisConnections redis, BeanFactory beans) {
+            return new BeanStoreProvider<>(
+                    "redis",
+                    "keys " + redis.prefix + ":*",
+                    beans,
+                    RedisWakeUps.class,
+                    RedisRegistry.class,
+                    links -> {},
+                    () -> new RedisJobStore(redis.dedicated(), redis.prefix));
         }
 
         @Bean(destroyMethod = "close")
@@ -115,27 +112,6 @@ public final class RedisLocksAutoConfiguration {
                     instance.scheduler());
         }
 
-        @Bean(destroyMethod = "close")
-        ThreadedLeaseStore coordinationLeaseStore(
-                PolledLeaseStore polled, LocalInstance instance, ObjectProvider<NodeIdClaim> claims) {
-            ThreadedLeaseStore store = new ThreadedLeaseStore(
-                    polled, "coordination-redis", TIMEOUT, instance.time(), instance.scheduler());
-            Throwable connectionFailure = claims.stream()
-                    .flatMap(claim -> claim.failure().stream())
-                    .filter(failure -> failure instanceof DataAccessResourceFailureException
-                            || failure instanceof QueryTimeoutException)
-                    .findAny()
-                    .orElse(null);
-            String warning = connectionFailure == null ? store.warning() : null;
-            Throwable problem = connectionFailure == null ? store.problem() : connectionFailure;
-            if (problem != null) {
-                log.warn("Redis is not responding, and no locks can be granted until it does: {}", problem.toString());
-            } else if (warning != null) {
-                log.warn(warning);
-            }
-            return store;
-        }
-
         @Bean
         @ConditionalOnMissingBean(Channel.class)
         @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
@@ -143,13 +119,6 @@ public final class RedisLocksAutoConfiguration {
                 RedisConnections redis, CoordinationProperties properties, Environment environment) {
             ClusterName.warnIfMissing(properties, environment);
             return new RedisRegistry(redis.dedicated(), redis.prefix, ClusterName.of(properties, environment));
-        }
-
-        @Bean
-        @ConditionalOnMissingBean(Channel.class)
-        @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
-        NodeIdClaim coordinationNodeIdClaim(@Qualifier("coordinationRegistry") RedisRegistry registry) {
-            return new NodeIdClaim(registry, registry);
         }
 
         @Bean

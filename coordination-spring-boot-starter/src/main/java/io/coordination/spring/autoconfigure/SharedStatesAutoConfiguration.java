@@ -1,17 +1,23 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.JdbcStateStore;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer.Table;
+import io.coordination.spring.autoconfigure.internal.store.StateDataSources;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateManagers;
+import io.coordination.store.StoreProvider;
+import java.util.Optional;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -41,21 +47,40 @@ public final class SharedStatesAutoConfiguration {
 
         @Bean
         TableInitializerBean coordinationStateTableInitializer(DataSources dataSources) {
-            return new TableInitializerBean(dataSources.tableInitializer(Table.STATE, dataSources.forStates()));
+            return new TableInitializerBean(dataSources, Feature.STATE, new StateDataSources(dataSources).select());
         }
 
         @Bean
         @DependsOnDatabaseInitialization
         JdbcStateStore coordinationStateStore(
                 @Qualifier("coordinationStateTableInitializer") TableInitializerBean table, DataSources dataSources) {
-            return dataSources.stateStore(table.initializer().dataSource());
+            return new StateDataSources(dataSources).createStore(table.target());
         }
     }
 
+    /** Null if there is no database, and the store of the locks has no states. */
     @Bean
-    @ConditionalOnBean({SharedStateStore.class, StateManagers.class})
+    @ConditionalOnBean(StateManagers.class)
+    @Conditional(OnStateStoreCondition.class)
     @ConditionalOnMissingBean
-    SharedStates coordinationSharedStates(StateManagers managers, SharedStateStore store) {
-        return new SharedStates(managers, store);
+    @Nullable
+    SharedStates coordinationSharedStates(
+            StateManagers managers, ObjectProvider<StoreProvider> providers, ObjectProvider<SharedStateStore> stores) {
+        SharedStateStore store = Optional.ofNullable(providers.getIfAvailable())
+                .flatMap(StoreProvider::states)
+                .orElseGet(stores::getIfAvailable);
+        return store == null ? null : new SharedStates(managers, store);
+    }
+
+    static final class OnStateStoreCondition extends AnyNestedCondition {
+        OnStateStoreCondition() {
+            super(ConfigurationPhase.REGISTER_BEAN);
+        }
+
+        @ConditionalOnBean(SharedStateStore.class)
+        static final class OwnBean {}
+
+        @ConditionalOnBean(StoreProvider.class)
+        static final class Provider {}
     }
 }

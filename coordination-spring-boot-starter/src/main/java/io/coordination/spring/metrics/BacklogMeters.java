@@ -4,6 +4,7 @@ import io.coordination.Internal;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.internal.context.LimitedNames;
 import io.coordination.time.Scheduler;
@@ -66,13 +67,17 @@ public final class BacklogMeters implements SmartLifecycle {
         beans.getBeanProvider(DurableListeners.class).ifUnique(listeners -> {
             Poller started = new Poller(listeners, beans.getBean(MeterRegistry.class));
             poller = started;
-            executor.execute(started::poll);
+            started.task.request();
         });
     }
 
     @Override
     public void stop() {
+        Poller stopped = poller;
         poller = null;
+        if (stopped != null) {
+            stopped.task.cancel();
+        }
     }
 
     @Override
@@ -149,6 +154,7 @@ public final class BacklogMeters implements SmartLifecycle {
 
         private final DurableListeners listeners;
         private final MeterRegistry registry;
+        private final SerialTask task = new SerialTask("The query of backlogs", this::poll, executor, time, scheduler);
         private boolean hasWarned;
 
         Poller(DurableListeners listeners, MeterRegistry registry) {
@@ -157,9 +163,7 @@ public final class BacklogMeters implements SmartLifecycle {
         }
 
         void poll() {
-            if (poller != this) {
-                return;
-            }
+
             long startNanos = time.nanos();
             try {
                 update(listeners.backlogs(), registry);
@@ -178,7 +182,7 @@ public final class BacklogMeters implements SmartLifecycle {
             long delayNanos = Math.min(
                     MAX_POLL_DELAY_NANOS,
                     Math.max(MIN_POLL_DELAY_NANOS, DELAY_TO_QUERY_TIME_RATIO * (endNanos - startNanos)));
-            Scheduler.Scheduled unused = scheduler.at(endNanos + delayNanos, () -> executor.execute(this::poll));
+            task.requestAfter(Duration.ofNanos(delayNanos));
         }
     }
 

@@ -65,7 +65,7 @@ public final class MessageGauges {
                 synchronizer,
                 MessageGauges::maxHeldBackNanos);
         for (String node : listedNodeIds) {
-            Gauge unused = registerBehindGauge(meters.with("node", node), synchronizer, node::equals);
+            registerBehindGauge(meters.with("node", node), synchronizer, node::equals);
         }
     }
 

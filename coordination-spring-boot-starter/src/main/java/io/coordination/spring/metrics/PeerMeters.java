@@ -59,7 +59,7 @@ public final class PeerMeters {
                 channel,
                 source -> count(source, member -> member.detour() != null));
         for (String node : listedNodeIds) {
-            Gauge unused = registerRoundTripGauge(meters.with("node", node), channel, node::equals);
+            registerRoundTripGauge(meters.with("node", node), channel, node::equals);
         }
         for (Lane lane : Lane.values()) {
             Meters laneMeters = meters.with("lane", toKebabCase(lane));

@@ -81,8 +81,7 @@ public final class UnlistedNodeMeters {
             try {
                 update();
             } finally {
-                Scheduler.Scheduled unused =
-                        scheduler.at(time.nanos() + POLL_INTERVAL_NANOS, () -> executor.execute(this::poll));
+                scheduler.at(time.nanos() + POLL_INTERVAL_NANOS, () -> executor.execute(this::poll));
             }
         }
 

@@ -130,7 +130,7 @@ record Actions(
     }
 
     private String stepDown(String group) {
-        Object unused = beans.getBean(InstanceCoordinator.class).stepDown(group);
+        beans.getBean(InstanceCoordinator.class).stepDown(group);
         return "The leader is stepping down. Another instance will be elected.";
     }
 
@@ -141,7 +141,7 @@ record Actions(
             return "That rollback was already retried.";
         }
         try {
-            Object unused = beans.getBean(AtomicOperationExecutor.class).execute(retry);
+            beans.getBean(AtomicOperationExecutor.class).execute(retry);
             return "The rollback succeeded.";
         } catch (InterruptedException | RuntimeException failure) {
             timeline.failedRollbacks.put(number, report);

@@ -106,8 +106,7 @@ public final class ActivitySampler implements SmartLifecycle {
      * another component's lock.
      */
     private void schedule(Object run, long tickNumber, Duration delay) {
-        Scheduler.Scheduled unused =
-                scheduler.at(time.nanos() + delay.toNanos(), () -> executor.execute(() -> tick(run, tickNumber)));
+        scheduler.at(time.nanos() + delay.toNanos(), () -> executor.execute(() -> tick(run, tickNumber)));
     }
 
     private void tick(Object run, long tickNumber) {

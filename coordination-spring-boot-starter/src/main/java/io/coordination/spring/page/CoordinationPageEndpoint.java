@@ -122,7 +122,7 @@ public final class CoordinationPageEndpoint {
                         stuck,
                         jobs == null ? null : new RunJobEndpoint(jobs, beans)));
         if (channel != null) {
-            Channel.Subscription unused = channel.watch(timeline::onMemberChange);
+            channel.watch(timeline::onMemberChange);
         }
     }
 

@@ -3,15 +3,14 @@ package io.coordination.spring.page;
 import io.coordination.spring.actuate.DurableReport;
 import io.coordination.spring.actuate.DurableReport.ListenerRow;
 import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
+import io.coordination.spring.actuate.internal.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,6 @@ record DurableSection(
 
     private static final int MAX_PROBLEMS_PER_KIND = 16;
     private static final String ENDPOINT_HINT = "For that, " + PageText.endpointHint("deadletters");
-    private static final Duration BACKLOG_AGE_THRESHOLD = Duration.ofMinutes(5);
 
     /**
      * @param listener the name of the listener; empty for the messages of a topic that has no listener
@@ -87,7 +85,9 @@ record DurableSection(
                         letter.failure(),
                         letter.at().toString(),
                         Action.offered(
-                                isRetired(letter) ? null : action(Action.REDELIVER, letter.id(), letter.subscriber()),
+                                WorkProblems.isRetired(report, letter)
+                                        ? null
+                                        : action(Action.REDELIVER, letter.id(), letter.subscriber()),
                                 action(Action.DISCARD, letter.id(), letter.subscriber()))));
     }
 
@@ -108,71 +108,32 @@ record DurableSection(
     }
 
     private Stream<Problem> backlogProblems() {
-        return report.listeners().stream()
-                .filter(row -> row.messages() > 0)
-                .filter(row -> row.instances().isEmpty() || row.oldest().compareTo(BACKLOG_AGE_THRESHOLD) >= 0)
-                .sorted(Comparator.comparing(ListenerRow::oldest).reversed())
-                .map(this::backlogProblem);
-    }
-
-    private Problem backlogProblem(ListenerRow row) {
-        String cause;
-        String remedy;
-        if (row.listener().isEmpty()) {
-            cause = row.topic() + " has no registered listener";
-            remedy =
-                    "Start an instance with a listener of this topic. These messages are kept only for a limited time.";
-        } else if (row.instances().isEmpty()) {
-            cause = "No running instance has the listener " + row.listener() + " of " + row.topic();
-            remedy = "Start an instance that has the listener. If it was removed or renamed, retire it.";
-        } else {
-            cause = "The listener " + row.listener() + " of " + row.topic() + " is behind";
-            remedy = "Check whether it fails, hangs or is too slow on " + String.join(", ", row.instances()) + ".";
-        }
-        return new Problem(
-                "backlog " + row.topic() + " " + row.listener(),
-                cause + "; " + row.messages() + (row.messages() == 1 ? " message is waiting" : " messages are waiting")
-                        + ", the oldest for " + PageText.duration(row.oldest().toMillis()) + ".",
-                remedy,
-                Map.of(),
-                retireAction(row),
-                canRetire(row) ? "To retire it, " + PageText.endpointHint("retirelistener") : null);
+        return WorkProblems.backlogs(report)
+                .map(found -> Problem.of(
+                        found.finding(),
+                        Map.of(),
+                        retireAction(found.row()),
+                        canRetire(found.row()) ? "To retire it, " + PageText.endpointHint("retirelistener") : null));
     }
 
     private Stream<Problem> deadLetterProblems() {
-        return report.listeners().stream().filter(row -> row.deadLetters() > 0).map(row -> {
-            Optional<StoredDeadLetterRow> oldest = report.deadLetters().stream()
-                    .filter(letter -> belongsTo(letter, row))
-                    .findFirst();
-            return new Problem(
-                    "stored " + row.topic() + " " + row.listener(),
-                    row.listener() + " has " + row.deadLetters()
-                            + (row.deadLetters() == 1 ? " stored dead letter of " : " stored dead letters of ")
-                            + row.topic()
-                            + oldest.map(letter -> ": " + letter.failure()).orElse("."),
-                    "Fix the cause, then redeliver or discard the messages.",
-                    oldest.map(DurableSection::details).orElse(Map.of()),
-                    action(Action.REDELIVER_ALL, row.listener()),
-                    ENDPOINT_HINT);
-        });
+        return WorkProblems.storedDeadLetters(report)
+                .map(found -> Problem.of(
+                        found.finding(),
+                        WorkProblems.oldestDeadLetter(report, found.row())
+                                .map(DurableSection::details)
+                                .orElse(Map.of()),
+                        action(Action.REDELIVER_ALL, found.row().listener()),
+                        ENDPOINT_HINT));
     }
 
     private Stream<Problem> retiredListenerProblems() {
-        Map<String, StoredDeadLetterRow> oldest = new LinkedHashMap<>();
-        report.deadLetters().stream()
-                .filter(this::isRetired)
-                .forEach(letter -> oldest.putIfAbsent(letter.topic() + " " + letter.subscriber(), letter));
-        return oldest.entrySet().stream().map(entry -> {
-            StoredDeadLetterRow letter = entry.getValue();
-            return new Problem(
-                    "stored " + entry.getKey(),
-                    "The retired listener " + letter.subscriber() + " has stored dead letters of " + letter.topic()
-                            + ": " + letter.failure(),
-                    "Discard them. To redeliver them, first start an instance that has the listener.",
-                    details(letter),
-                    action(Action.DISCARD_ALL, letter.subscriber()),
-                    ENDPOINT_HINT);
-        });
+        return WorkProblems.retiredListeners(report)
+                .map(found -> Problem.of(
+                        found.finding(),
+                        details(found.row()),
+                        action(Action.DISCARD_ALL, found.row().subscriber()),
+                        ENDPOINT_HINT));
     }
 
     private static Map<String, String> details(StoredDeadLetterRow letter) {
@@ -184,14 +145,6 @@ record DurableSection(
             details.put("Headers", letter.headers());
         }
         return details;
-    }
-
-    private boolean isRetired(StoredDeadLetterRow letter) {
-        return report.listeners().stream().noneMatch(row -> belongsTo(letter, row));
-    }
-
-    private static boolean belongsTo(StoredDeadLetterRow letter, ListenerRow row) {
-        return letter.topic().equals(row.topic()) && letter.subscriber().equals(row.listener());
     }
 
     private @Nullable Action retireAction(ListenerRow row) {

@@ -46,6 +46,17 @@ final class InstanceRequests {
     private static final int MAX_BYTES = 60 << 10;
     private static final int MAX_JSON_BYTES = 4 << 20;
 
+    private enum Kind {
+        REQUEST(0),
+        RESPONSE(1);
+
+        final int code;
+
+        Kind(int code) {
+            this.code = code;
+        }
+    }
+
     private final @Nullable Channel channel;
     private final PayloadCodec codec;
     private final SnapshotReader snapshotReader;
@@ -108,7 +119,7 @@ final class InstanceRequests {
                         node,
                         response.completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
                                 .whenComplete((result, error) -> pending.remove(number)));
-                if (!transmit(node, number, 0, bytes)) {
+                if (!transmit(node, number, Kind.REQUEST, bytes)) {
                     response.complete(Optional.empty());
                 }
             }
@@ -133,18 +144,18 @@ final class InstanceRequests {
         return new Response(snapshotReader.read(request, maxRows), null, null);
     }
 
-    private boolean transmit(String node, long number, int kind, byte[] bytes) {
+    private boolean transmit(String node, long number, Kind kind, byte[] bytes) {
         WireWriter writer = new WireWriter();
         writer.signed(number);
-        writer.octet(kind);
+        writer.octet(kind.code);
         writer.bytes(bytes);
         return channel != null && channel.send(node, Lane.DATA, DESTINATION, writer.body());
     }
 
     private void onMessage(ProcessId from, Body body) throws MalformedMessageException {
-        WireReader reader = new WireReader(body) {};
+        WireReader reader = new WireReader(body);
         long number = reader.signed();
-        boolean isResponse = reader.choice(1) == 1;
+        boolean isResponse = reader.choice(Kind.RESPONSE.code) == Kind.RESPONSE.code;
         byte[] bytes = reader.bytes(Body.LONGEST);
         CompletableFuture<Optional<Response>> pendingResponse = pending.get(number);
         if (!isResponse) {
@@ -171,7 +182,7 @@ final class InstanceRequests {
                 maxRows /= 2) {
             bytes = serialize(handle(request, maxRows));
         }
-        boolean unused = transmit(requester.nodeId(), number, 1, bytes);
+        transmit(requester.nodeId(), number, Kind.RESPONSE, bytes);
     }
 
     private static void submit(Executor executor, Runnable task) {

@@ -1,9 +1,12 @@
 package io.coordination.spring.page;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.JobsReport;
 import io.coordination.spring.actuate.JobsReport.JobRow;
 import io.coordination.spring.actuate.JobsReport.RunRow;
+import io.coordination.spring.actuate.internal.Phrases;
+import io.coordination.spring.actuate.internal.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
 import java.util.ArrayList;
@@ -68,7 +71,7 @@ final class JobSection {
                 .toList();
         return new Row(
                 job,
-                PageText.instances(owners.stream().map(Snapshot::node).sorted().toList()),
+                Phrases.instances(owners.stream().map(Snapshot::node).sorted().toList()),
                 runAction(job, owners));
     }
 
@@ -98,14 +101,15 @@ final class JobSection {
     }
 
     Stream<Problem> problems() {
-        List<Row> failing = rows.stream()
-                .filter(row -> row.job.overdue() || row.job.keepsFailing())
+        List<Problem> failing = rows.stream()
+                .flatMap(row -> WorkProblems.job(row.job).map(finding -> problem(finding, row)).stream())
                 .toList();
+
         return Stream.of(
                         groups.stream().flatMap(JobSection::missingReportProblems),
                         warningProblem(),
                         summaryProblem(failing.size()),
-                        failing.stream().limit(MAX_PROBLEMS).map(JobSection::problem))
+                        failing.stream().limit(MAX_PROBLEMS))
                 .flatMap(problems -> problems);
     }
 
@@ -133,11 +137,7 @@ final class JobSection {
         }
         return byNode.values().stream()
                 .limit(1)
-                .map(warning -> Problem.of(
-                        "jobs not shared",
-                        "The ticks of jobs are not shared by " + PageText.instances(byNode.keySet()) + ".",
-                        warning,
-                        Map.of()));
+                .map(warning -> Problem.of(WorkProblems.unsharedJobs(byNode.keySet(), warning), Map.of(), null, null));
     }
 
     /** Reports the total number of failing jobs when the list of problems is truncated. */
@@ -151,7 +151,7 @@ final class JobSection {
                         Map.of()));
     }
 
-    private static Problem problem(Row row) {
+    private static Problem problem(Diagnosis.Finding finding, Row row) {
         JobRow job = row.job;
         Map<String, String> details = new LinkedHashMap<>();
         details.put("Schedules", String.join(", ", job.schedules()));
@@ -159,23 +159,8 @@ final class JobSection {
         details.put("Running", describe(job.running()));
         details.put("Last run", describe(job.lastRun()));
         details.put("Last success", Objects.toString(job.lastSuccess(), "never"));
-        List<String> findings = new ArrayList<>();
-        List<String> remedies = new ArrayList<>();
-        if (job.overdue()) {
-            findings.add("is overdue");
-            remedies.add(
-                    job.running() == null
-                            ? "A scheduled run did not start. Check the store, the lock of the job, and whether the scheduler has a free thread."
-                            : "A run has exceeded its maximum hold. Take a thread dump of its instance, or restart it.");
-        }
-        if (job.keepsFailing()) {
-            findings.add("has failed " + job.failures() + " times in a row");
-            remedies.add("The log of the instance that ran it has the exception. Fix the cause.");
-        }
-        return new Problem(
-                "job " + job.name(),
-                "The job " + job.name() + " " + String.join(", and ", findings) + ".",
-                String.join(" ", remedies),
+        return Problem.of(
+                finding,
                 details,
                 row.action,
                 job.keepsFailing() ? "To run it before its next tick, " + PageText.endpointHint("runjob") : null);
@@ -185,7 +170,7 @@ final class JobSection {
         return row == null
                 ? "none"
                 : row.startedAt() + " on " + row.instance() + ", "
-                        + PageText.duration(row.duration().toMillis()) + ", " + row.outcome()
+                        + Phrases.duration(row.duration().toMillis()) + ", " + row.outcome()
                         + (row.failure() == null ? "" : ": " + row.failure());
     }
 }

@@ -2,6 +2,8 @@ package io.coordination.spring.page;
 
 import io.coordination.spring.actuate.JournalReport;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
+import io.coordination.spring.actuate.internal.Phrases;
+import io.coordination.spring.actuate.internal.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
 import java.time.Duration;
@@ -47,7 +49,7 @@ record JournalSection(
                 report.stuck().stream()
                         .map(row -> new Stuck(
                                 row.id(),
-                                PageText.operation(row.name(), row.operationId()),
+                                Phrases.operation(row.name(), row.operationId()),
                                 row.node(),
                                 row.startedAt().toString(),
                                 row.tries(),
@@ -64,7 +66,7 @@ record JournalSection(
         return Stream.of(
                         database,
                         summaryProblem(),
-                        report.stuck().stream().limit(MAX_PROBLEMS).map(this::problem))
+                        WorkProblems.stuckOperations(report).limit(MAX_PROBLEMS).map(this::problem))
                 .flatMap(problems -> problems);
     }
 
@@ -83,23 +85,16 @@ record JournalSection(
                 Map.of()));
     }
 
-    private Problem problem(StuckRow row) {
+    private Problem problem(WorkProblems.Found<StuckRow> found) {
+        StuckRow row = found.row();
         Map<String, String> details = new LinkedHashMap<>();
         details.put("Started", row.startedAt() + " on " + row.node());
         details.put("To undo", String.join(", ", row.steps()));
         details.put("Attempts", String.valueOf(row.tries()));
         details.put("Next attempt", nextTry(row));
         details.put("Id", row.id());
-        return new Problem(
-                "stuck " + row.id(),
-                PageText.operation(row.name(), row.operationId()) + " is stuck. " + row.problem(),
-                (row.unknown()
-                                ? "It is rolled back when an instance can read it, for example after a rolling update."
-                                : "Fix the cause, then retry the rollback.")
-                        + " Or undo the work by hand, and mark the operation as resolved.",
-                details,
-                retryAction(row),
-                "For that, " + PageText.endpointHint("stuckoperations"));
+        return Problem.of(
+                found.finding(), details, retryAction(row), "For that, " + PageText.endpointHint("stuckoperations"));
     }
 
     private static String nextTry(StuckRow row) {
@@ -109,7 +104,7 @@ record JournalSection(
         } else if (delay == null) {
             return "only on request";
         }
-        return delay.isZero() ? "now" : "in " + PageText.duration(delay.toMillis());
+        return delay.isZero() ? "now" : "in " + Phrases.duration(delay.toMillis());
     }
 
     /**

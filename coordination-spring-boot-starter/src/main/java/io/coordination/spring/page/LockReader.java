@@ -6,6 +6,7 @@ import io.coordination.lock.LockStatus;
 import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Resource;
 import io.coordination.spring.actuate.LockHistory;
+import io.coordination.spring.actuate.internal.Phrases;
 import io.coordination.spring.page.Snapshot.Caller;
 import io.coordination.spring.page.Snapshot.Lock;
 import io.coordination.spring.page.Snapshot.Permits;
@@ -120,7 +121,7 @@ record LockReader(
                 .filter(lease -> lease.resource().equals(resource))
                 .limit(MAX_FORMER_HOLDERS)
                 .map(lease -> lease.token() + ": " + node + " for "
-                        + PageText.duration(lease.heldFor().toMillis()))
+                        + Phrases.duration(lease.heldFor().toMillis()))
                 .toList();
     }
 }

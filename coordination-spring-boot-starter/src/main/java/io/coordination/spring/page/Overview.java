@@ -2,6 +2,7 @@ package io.coordination.spring.page;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.spring.actuate.Diagnosis;
+import io.coordination.spring.actuate.internal.Phrases;
 import io.coordination.spring.page.Snapshot.DeadLetterRow;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.spring.page.Snapshot.Link;
@@ -176,7 +177,7 @@ record Overview(
             return Stream.of(Problem.of(
                     id,
                     node + " cannot be reached by "
-                            + PageText.instances(reasons.keySet())
+                            + Phrases.instances(reasons.keySet())
                             + (finding.isPresent() ? ", although it is registered." : "."),
                     finding.map(Problem::remedy)
                             .orElse(

@@ -1,7 +1,6 @@
 package io.coordination.spring.page;
 
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,20 +14,6 @@ final class PageText {
 
     private PageText() {}
 
-    static String duration(long millis) {
-        long seconds = millis / 1_000;
-        if (seconds == 0) {
-            return millis + " ms";
-        } else if (seconds < 120) {
-            return seconds + " s";
-        }
-        return seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
-    }
-
-    static String instances(Collection<String> nodes) {
-        return nodes.size() > 3 ? nodes.size() + " instances" : String.join(", ", nodes);
-    }
-
     /** Returns the end of a sentence that explains how to perform an action without the page. */
     static String endpointHint(String id) {
         return "enable and call the Actuator endpoint " + id + ".";
@@ -36,14 +21,6 @@ final class PageText {
 
     static String endpointHint(String id, String node) {
         return endpointHint(id + " on " + node);
-    }
-
-    /**
-     * Formats the name and id of an operation. The name is omitted if the id starts with it, as it does for annotated
-     * operations.
-     */
-    static String operation(String name, String id) {
-        return id.startsWith(name + ":") || id.startsWith(name + "#") ? id : name + " " + id;
     }
 
     /**

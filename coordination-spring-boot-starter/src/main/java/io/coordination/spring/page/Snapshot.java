@@ -1,6 +1,7 @@
 package io.coordination.spring.page;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.coordination.spring.actuate.Diagnosis;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -162,6 +163,14 @@ record Snapshot(
             @Nullable String alternative) {
 
         /** Creates a problem that has no action. */
+        static Problem of(
+                Diagnosis.Finding finding,
+                Map<String, String> details,
+                @Nullable Action action,
+                @Nullable String hint) {
+            return new Problem(finding.id(), finding.sentence(), finding.remedy(), details, action, hint);
+        }
+
         static Problem of(String id, String sentence, String remedy, Map<String, String> details) {
             return new Problem(id, sentence, remedy, details, null, null);
         }

@@ -16,6 +16,8 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.LockTotals;
+import io.coordination.spring.actuate.internal.Phrases;
+import io.coordination.spring.actuate.internal.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.DeadLetterRow;
 import io.coordination.spring.page.Snapshot.Link;
@@ -29,7 +31,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -178,12 +179,10 @@ record SnapshotReader(
     }
 
     private Stream<Problem> deadLetterProblems(List<DeadLetter> allDeadLetters) {
-        return allDeadLetters.stream()
-                .collect(Collectors.groupingBy(DeadLetter::subscriber, TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(deadLetters -> {
-                    DeadLetter last = deadLetters.get(deadLetters.size() - 1);
+        return WorkProblems.deadLettersInMemory(node, allDeadLetters, settings::display)
+                .map(found -> {
+                    DeadLetter last = found.row();
+
                     Map<String, String> details = new LinkedHashMap<>();
                     details.put("Last message", last.id() + ", after " + last.attempts() + " attempts");
                     details.put(
@@ -196,14 +195,8 @@ record SnapshotReader(
                     details.put(
                             "Stack",
                             String.join("\n", PageText.stack(last.cause().getStackTrace())));
-                    return new Problem(
-                            "letters " + node + last.subscriber(),
-                            last.subscriber() + " on " + node + " has " + deadLetters.size()
-                                    + (deadLetters.size() == 1 ? " dead letter" : " dead letters") + " of "
-                                    + last.topic()
-                                    + ": "
-                                    + settings.display(last.cause()),
-                            "Fix the cause, then redeliver the messages.",
+                    return Problem.of(
+                            found.finding(),
                             details,
                             Action.of(Action.REDELIVER_IN_MEMORY, node, last.subscriber(), token),
                             "For that, " + PageText.endpointHint("deadletters", node));
@@ -217,8 +210,8 @@ record SnapshotReader(
             Throwable failure = Objects.requireNonNull(report.failure());
             return new Problem(
                     "rollback " + node + number,
-                    "The rollback of " + PageText.operation(report.name(), settings.display(report.id()))
-                            + " failed on " + node + ": " + settings.display(failure),
+                    "The rollback of " + Phrases.operation(report.name(), settings.display(report.id())) + " failed on "
+                            + node + ": " + settings.display(failure),
                     "Fix the cause. The work of the operation still has to be undone.",
                     Map.of("Stack", String.join("\n", PageText.stack(failure.getStackTrace()))),
                     report.again() == null ? null : Action.of(Action.RETRY_IN_MEMORY_ROLLBACK, node, number, token),

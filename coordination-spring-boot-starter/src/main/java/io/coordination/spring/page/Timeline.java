@@ -14,6 +14,7 @@ import io.coordination.lock.Resource;
 import io.coordination.operation.OperationObserver;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.RingBuffer;
+import io.coordination.spring.actuate.internal.Phrases;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -72,7 +73,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
     public void ended(EndedLease lease) {
         if (lease.heldFor().compareTo(settings.slow()) >= 0) {
             add(settings.display(lease.resource()) + " was held for "
-                    + PageText.duration(lease.heldFor().toMillis()) + ".");
+                    + Phrases.duration(lease.heldFor().toMillis()) + ".");
         }
     }
 
@@ -107,7 +108,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
     public void rolledBack(RollbackReport report) {
         if (report.failure() == null) {
             if (report.recoveredFrom() != null) {
-                add(PageText.operation(report.name(), settings.display(report.id()))
+                add(Phrases.operation(report.name(), settings.display(report.id()))
                         + " was rolled back from the journal. It had started on " + report.recoveredFrom() + ".");
             }
             return;

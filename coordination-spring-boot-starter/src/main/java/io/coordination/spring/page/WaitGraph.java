@@ -1,6 +1,7 @@
 package io.coordination.spring.page;
 
 import io.coordination.lock.Resource;
+import io.coordination.spring.actuate.internal.Phrases;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Caller;
 import io.coordination.spring.page.Snapshot.Lock;
@@ -192,7 +193,7 @@ final class WaitGraph {
     private Problem slowHolderProblem(Lock lock, Caller holder) {
         return new Problem(
                 id(lock),
-                label(lock) + " has been held by " + holder.node() + " for " + PageText.duration(holder.millis())
+                label(lock) + " has been held by " + holder.node() + " for " + Phrases.duration(holder.millis())
                         + (holder.method() == null ? "" : ", in " + holder.method()) + ". " + describeWaiting(lock),
                 (holder.stack().isEmpty()
                                 ? "Check in the log of " + holder.node() + " what the holder is doing."
@@ -211,7 +212,7 @@ final class WaitGraph {
         String queueAdvice = "Hold the lock for a shorter time, or spread the work over more keys.";
         return Problem.of(
                 "waits " + label(lock),
-                "The longest wait for " + label(lock) + " has lasted " + PageText.duration(longestWaitMillis(lock))
+                "The longest wait for " + label(lock) + " has lasted " + Phrases.duration(longestWaitMillis(lock))
                         + (lock.heldBy() == null ? "" : ", and its last known holder is " + lock.heldBy()) + ". "
                         + describeWaiting(lock),
                 lock.holder() != null

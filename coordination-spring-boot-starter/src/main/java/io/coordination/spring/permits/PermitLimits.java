@@ -70,7 +70,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
     public void compareWithPeers(Channel links) {
         channel = links;
         links.receive(DESTINATION, this::onLimitsReceived);
-        Channel.Subscription unused = links.watch(change -> {
+        links.watch(change -> {
             ProcessId unlinked = change.unlinked();
             if (unlinked != null) {
                 remoteLimits.remove(unlinked);
@@ -142,7 +142,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
                 }
             });
             if (body.length() > 0 && links.hasReceiver(node, DESTINATION)) {
-                boolean unused = links.send(node, Lane.DATA, DESTINATION, body.body());
+                links.send(node, Lane.DATA, DESTINATION, body.body());
             }
         } finally {
             updateLock.unlock();

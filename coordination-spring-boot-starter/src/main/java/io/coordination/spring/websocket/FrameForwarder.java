@@ -61,8 +61,7 @@ final class FrameForwarder {
                 drop("the local broker cannot keep up with " + from + ".");
             }
         });
-        Channel.Subscription unused =
-                channel.watch(change -> queue.execute(() -> partialFrames.remove(change.unlinked())));
+        channel.watch(change -> queue.execute(() -> partialFrames.remove(change.unlinked())));
     }
 
     void forward(List<ProcessId> targets, byte[] payload, MessageHeaders headers) {

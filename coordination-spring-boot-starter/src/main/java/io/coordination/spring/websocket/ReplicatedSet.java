@@ -141,7 +141,7 @@ final class ReplicatedSet {
     void sendHeartbeat() {
         replicas.forEach((process, replica) -> {
             replica.hasRequestedResync = false;
-            boolean unused = send(process, replica);
+            send(process, replica);
         });
         flush();
     }

@@ -69,11 +69,11 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
                     }
                     facts.flush();
                 }));
-        Channel.Subscription unused = channel.watch(memberChange -> {
+        channel.watch(memberChange -> {
             enqueueChange(() -> update(memberChange));
             ProcessId linked = memberChange.linked();
             if (linked != null) {
-                var unusedTimer = scheduler.at(
+                scheduler.at(
                         time.nanos() + FIRST_BATCH_TIMEOUT_NANOS,
                         () -> queue.execute(() -> facts.requestResyncIfNothingReceived(linked)));
             }

@@ -93,6 +93,8 @@ class DurableListenersOverHttpTests {
                     .singleElement()
                     .asString()
                     .startsWith("shipping has 3 stored dead letters of sales");
+            assertThat(get("health/coordination").at("/details/problems/0").asString())
+                    .startsWith("shipping has 3 stored dead letters of sales");
         });
         assertThat(get("coordination?name=other").path("durable").path("deadLetters"))
                 .isEmpty();
@@ -245,8 +247,7 @@ class DurableListenersOverHttpTests {
     void databaseErrorMessageIsOmittedWhenDataIsHidden() throws Exception {
         startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=unrestricted");
         web.getBean(JdbcTemplate.class).execute("alter table coordination_outbox_dead_letter drop column payload");
-        String failure =
-                "The database call failed: io.coordination.jdbc.internal.schema.FeatureTables$BadTableException";
+        String failure = "The database call failed: io.coordination.jdbc.internal.schema.TableSet$BadTableException";
 
         eventually(() -> {
             assertThat(get("coordination").at("/durable/problem").asString()).isEqualTo(failure);
@@ -278,7 +279,8 @@ class DurableListenersOverHttpTests {
                         "spring.main.web-application-type=" + (node.equals("web") ? "servlet" : "none"),
                         "coordination.messages.topics.sales.publish=durable",
                         "coordination.messages.topics.returns.publish=durable",
-                        "management.endpoints.web.exposure.include=coordination,coordinationpage,deadletters,retirelistener")
+                        "management.endpoint.health.show-details=always",
+                        "management.endpoints.web.exposure.include=coordination,coordinationpage,deadletters,health,retirelistener")
                 .run(arguments));
         return runningContexts.element();
     }

@@ -78,6 +78,10 @@ class JobsOverHttpTests {
                 web,
                 page -> assertThat(problemMessages(page))
                         .containsExactly("The job " + NAME_WITH_MARKUP + " has failed 3 times in a row."));
+        eventually(() -> assertThat(get(worker, "health/coordination")
+                        .at("/details/problems/0")
+                        .asString())
+                .startsWith(problemMessages(overviewAfterFailures).get(0)));
         assertThat(overviewAfterFailures.at("/problems/0/action")).isEqualTo(action);
         assertThat(overviewAfterFailures.at("/scheduledJobs/jobs/0/history").findValuesAsString("failure"))
                 .containsExactlyElementsOf(Collections.nCopies(3, IllegalStateException.class.getName()));
@@ -161,7 +165,8 @@ class JobsOverHttpTests {
                         "coordination.store=jdbc",
                         "coordination.peers.address=localhost",
                         "coordination.node-id=" + node,
-                        "management.endpoints.web.exposure.include=coordination,coordinationpage,runjob")
+                        "management.endpoint.health.show-details=always",
+                        "management.endpoints.web.exposure.include=coordination,coordinationpage,health,runjob")
                 .run(arguments));
         return running.element();
     }

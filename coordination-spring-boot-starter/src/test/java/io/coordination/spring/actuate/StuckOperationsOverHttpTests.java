@@ -82,6 +82,9 @@ class StuckOperationsOverHttpTests {
                     .containsExactly("charge order-7 is stuck. The rollback of \"charge\" has failed:"
                             + " java.lang.IllegalStateException: Bank error with secret details");
         });
+        eventually(() -> assertThat(
+                        get("health/coordination").at("/details/problems/0").asString())
+                .startsWith("charge order-7 is stuck."));
         JsonNode row = get("coordination?name=charge").at("/durableOperations/stuck/0");
         assertThat(row.path("operationId").asString()).isEqualTo("order-7");
         assertThat(row.path("node").asString()).isEqualTo("worker");

@@ -2,9 +2,10 @@ package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
-import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableChange;
+import io.coordination.jdbc.internal.schema.TableInitializer;
+import io.coordination.jdbc.internal.schema.TableSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
@@ -39,19 +40,13 @@ class ConcurrentStartupTests {
     }
 
     private static void createTables(DataSource database, CyclicBarrier barrier) {
-        Jdbc jdbc = new Jdbc(
-                null,
-                "coordination_lock",
-                "coordination_fence",
-                "coordination_inbox",
-                "coordination_state",
-                SchemaInitialization.ALWAYS);
-        TableInitializer initializer = new TableInitializer(TableInitializer.Table.LOCK, jdbc, database, () -> {});
+        TableInitializer initializer = new TableInitializer(database, () -> {}, TableChange.ALL);
+
         try {
             barrier.await();
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
-        boolean unused = initializer.initializeDatabase();
+        initializer.create(new TableSet(Feature.LOCK, "coordination_lock"));
     }
 }

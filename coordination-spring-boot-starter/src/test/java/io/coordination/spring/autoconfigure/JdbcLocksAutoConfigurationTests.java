@@ -208,7 +208,7 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void dedicatedLockDataSourceIsUsedDirectly() {
+    void namedDataSourceProvidesOnlyTheSettings() {
         AtomicInteger connectionCount = new AtomicInteger();
         contextRunner
                 .withPropertyValues("coordination.jdbc.data-source=forLocks")
@@ -232,7 +232,7 @@ class JdbcLocksAutoConfigurationTests {
                 .run(app -> {
                     connectionCount.set(0);
                     app.getBean(DistributedLockManager.class).run(SEAT, lease -> {});
-                    assertThat(connectionCount).hasValue(2);
+                    assertThat(connectionCount).hasValue(0);
                 });
     }
 

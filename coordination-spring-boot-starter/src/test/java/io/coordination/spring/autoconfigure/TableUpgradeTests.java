@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.jdbc.JobDatabases;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.jdbc.internal.schema.TableChange.AddColumn;
 import io.coordination.jdbc.internal.schema.TableChange.AddIndex;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
-import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer.Table;
+import io.coordination.jdbc.internal.schema.TableInitializer;
+import io.coordination.jdbc.internal.schema.TableSet;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -37,9 +36,7 @@ class TableUpgradeTests {
     private static final String FAILED = "could not be updated";
 
     private static void initialize(DataSource database, String table, List<TableChange> changes) {
-        Jdbc jdbc = new Jdbc(null, "locks", table, "inbox", "state", SchemaInitialization.ALWAYS);
-        assertThat(new TableInitializer(Table.FENCE, table, jdbc, database, () -> {}, changes).initializeDatabase())
-                .isTrue();
+        new TableInitializer(database, () -> {}, changes).create(new TableSet(Feature.FENCE, table));
     }
 
     private static DataSource withReleasedTable(String server, String table) {

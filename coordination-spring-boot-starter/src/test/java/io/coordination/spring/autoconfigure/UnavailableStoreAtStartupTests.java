@@ -58,7 +58,7 @@ class UnavailableStoreAtStartupTests {
                         "spring.datasource.username=postgres",
                         "spring.datasource.hikari.connection-timeout=250"),
                 () -> new Wire(port, database.getPortNumbers()[0]));
-        assertThat(output).contains("The database does not respond, and no lock is granted until it does");
+        assertThat(output).contains("The store jdbc does not respond, and no lock is granted until it does");
     }
 
     @Test
@@ -99,7 +99,7 @@ class UnavailableStoreAtStartupTests {
                     server.start();
                     return server::stop;
                 });
-        assertThat(output).contains("Redis is not responding, and no locks can be granted until it does");
+        assertThat(output).contains("The store redis does not respond, and no lock is granted until it does");
     }
 
     private static void assertLocksWorkOnceStoreStarts(

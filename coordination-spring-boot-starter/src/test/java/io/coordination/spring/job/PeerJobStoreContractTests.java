@@ -10,6 +10,7 @@ import io.coordination.peerjob.PeerJobStore;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.test.InMemoryNetwork;
+import io.coordination.test.JobStoreContract;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;

@@ -78,7 +78,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     CompetingLeaseStore(Duration timeout) {
         monitor = new Monitor(timeout);
-        Subscription unused = store.subscribe(this::notifyListeners);
+        store.subscribe(this::notifyListeners);
     }
 
     // ---- calls from the application

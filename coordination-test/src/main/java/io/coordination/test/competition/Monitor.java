@@ -32,7 +32,7 @@ final class Monitor {
     }
 
     void run(Runnable action) {
-        boolean unused = call(() -> {
+        call(() -> {
             action.run();
             return true;
         });

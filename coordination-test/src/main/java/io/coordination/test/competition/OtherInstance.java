@@ -131,9 +131,9 @@ public final class OtherInstance {
     public void leads(String group) {
         InstanceCoordinator applicationCoordinator = coordinator.get();
         if (applicationCoordinator != null) {
-            Object unused = applicationCoordinator.status(group);
+            applicationCoordinator.status(group);
         }
-        Object unused = leaseStore.forceAcquire(leadership(group));
+        leaseStore.forceAcquire(leadership(group));
         groupsWithLeadership.add(group);
     }
 

@@ -24,7 +24,7 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        Object unused = getOrCreate(OtherInstance.class, context);
+        getOrCreate(OtherInstance.class, context);
     }
 
     @Override

@@ -98,7 +98,7 @@ public final class OperationCrashes {
         for (Crash crash : List.copyOf(unrecoveredCrashes)) {
             if (!crash.recovery.getNow("").isEmpty()) {
                 crash.recovery = new CompletableFuture<>();
-                boolean unused = operations.retry(Objects.requireNonNull(crash.attempt()));
+                operations.retry(Objects.requireNonNull(crash.attempt()));
             }
             crash.isHidden = false;
             String problem = awaitRecovery(crash);

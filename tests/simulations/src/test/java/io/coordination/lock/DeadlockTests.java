@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.lock.internal.ThreadConfinement;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,7 +146,27 @@ class DeadlockTests {
     }
 
     @Test
-    void cycleOfUnenteredLeasesIsBrokenAfterLongWait() throws Exception {
+    void cycleOfLeasesThatMayHaveBeenPassedOnIsNotBroken() throws Exception {
+        CompletableFuture<Lease> passedOn = new CompletableFuture<>();
+        CompletableFuture<Void> bothAcquired = new CompletableFuture<>();
+        CallerThread first = startBlockedCaller("first", () -> {
+            passedOn.complete(locks.acquire(A));
+            bothAcquired.join();
+            return acquireAndRelease(B);
+        });
+        CallerThread second = startBlockedCaller("second", () -> acquireBothWithoutFrame(B, bothAcquired, A));
+        bothAcquired.complete(null);
+        awaitWaiter(A, second);
+        awaitWaiter(B, first);
+
+        time.advance(LONG_WAIT.multipliedBy(2));
+        passedOn.join().close();
+
+        assertThat(List.of(first.outcome(), second.outcome())).containsOnly("done");
+    }
+
+    @Test
+    void cycleOfConfinedLeasesIsBrokenAfterLongWait() throws Exception {
         CompletableFuture<Void> bothAcquired = new CompletableFuture<>();
         CallerThread first = startBlockedCaller("first", () -> acquireBothWithoutFrame(A, bothAcquired, B));
         CallerThread second = startBlockedCaller("second", () -> acquireBothWithoutFrame(B, bothAcquired, A));
@@ -247,6 +268,7 @@ class DeadlockTests {
     private String acquireBothWithoutFrame(Resource first, CompletableFuture<Void> proceed, Resource second)
             throws InterruptedException {
         try (Lease lease = locks.acquire(first)) {
+            ((ThreadConfinement) lease).confineToThread();
             proceed.join();
             return acquireAndRelease(second);
         }

@@ -155,7 +155,7 @@ final class Mutations {
                                 .and(
                                         Claim.class,
                                         "isNewGrant(Vote vote, long incarnation, Grant grant) {",
-                                        "$0 if (true) return vote.echo == null || vote.echo.nanos() < grant.echo().nanos();")),
+                                        "$0 if (true) return vote.grantedFrom == null || vote.grantedFrom.nanos() < grant.echo().nanos();")),
                 common(
                         "R3 grants from before its yield count",
                         ANY_SAFETY_VIOLATION,

@@ -293,9 +293,9 @@ final class PeerWalk {
             }
             Vote vote = claim.votes.forVoter(member.name);
             if (!claim.isValidGrant(vote)
-                    || vote.echo == null
+                    || vote.grantedFrom == null
                     || vote.incarnation != member.incarnation
-                    || holder.correctedNow().nanosSince(vote.echo) >= claim.heldDurationNanos()) {
+                    || holder.correctedNow().nanosSince(vote.grantedFrom) >= claim.heldDurationNanos()) {
                 continue;
             }
             VoterRecord record = voter.record(SEAT);

@@ -34,7 +34,7 @@ final class StateDigest {
             "Vote.holder",
             "Vote.freeAt",
             "Vote.hasOtherWaiters",
-            "Vote.answered",
+            "Vote.hasResponded",
             "PendingReplies.renewCallback",
             "Claim.backoff",
             "RequestSender.refusals",
@@ -46,7 +46,7 @@ final class StateDigest {
      * when the attempt would be abandoned and which request blocks it.
      */
     private static final Set<String> ATTEMPT_FIELDS =
-            Set.of("PendingReplies.calledAt", "Vote.onQueued", "Vote.behindEarlier");
+            Set.of("PendingReplies.calledAt", "Vote.onQueued", "Vote.isBehindEarlierTicket");
 
     private static final int NULL_MARKER = 1;
     private static final int VISITED_MARKER = 2;

@@ -1,17 +1,15 @@
 package io.coordination.jdbc.internal.connection;
 
-import io.coordination.jdbc.NetworkTimeout;
-import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.PostgresDialect;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.schema.FeatureTables;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,6 +17,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
@@ -38,15 +38,11 @@ public final class CallersTransaction {
     }
 
     private final DataSource dataSource;
-    private final JdbcTemplate jdbc;
-    private final AutoCommitRunner autoCommitRunner;
-    private final FeatureTables tables;
+    private final Database database;
 
-    public CallersTransaction(DataSource dataSource, FeatureTables tables) {
-        this.tables = tables;
+    public CallersTransaction(DataSource dataSource, Database.Explainer explainer) {
         this.dataSource = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
-        this.jdbc = new JdbcTemplate(this.dataSource, true);
-        this.autoCommitRunner = new AutoCommitRunner(this.dataSource, NetworkTimeout.DEFAULT_TIMEOUT, tables);
+        this.database = new Database(BorrowedConnections.ofCaller(dataSource), Timeouts.DEFAULT_TIMEOUT, explainer);
     }
 
     public DataSource dataSource() {
@@ -61,21 +57,37 @@ public final class CallersTransaction {
     }
 
     /** Runs statements in this transaction, with a temporary network timeout on its connection. */
-    public <T> T runInside(Function<JdbcTemplate, T> statements) {
-        return Objects.requireNonNull(jdbc.execute((Connection connection) -> NetworkTimeout.runWithTimeout(
-                connection, () -> tables.withErrorExplanation(connection, () -> statements.apply(jdbc)))));
+    public <T> T runInside(Function<Session, T> statements) {
+        return database.inCallersTransaction(dataSource, statements);
+    }
+
+    /** Sets a network timeout on the transaction's connection until it completes, unless the connection already has one. */
+    public void setTimeoutUntilCompletion(Duration timeout) {
+        new JdbcTemplate(dataSource, true).execute((Connection connection) -> {
+            int original = Timeouts.setTimeout(connection, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+            if (original != 0) {
+                return Timeouts.setTimeout(connection, original);
+            }
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    Timeouts.restore(connection, original);
+                }
+            });
+            return original;
+        });
     }
 
     /** Runs statements in this transaction, or without a transaction if the thread has none. */
-    public <T> T run(Function<JdbcTemplate, T> statements) {
+    public <T> T run(Function<Session, T> statements) {
         return isActive() ? runInside(statements) : runOutside(statements);
     }
 
     /** Runs statements in auto-commit mode. They are retried after transient failures such as deadlocks. */
-    public <T> T runOutside(Function<JdbcTemplate, T> statements) {
-        return autoCommitRunner.run(autoCommitJdbc -> {
-            Dialect.of(autoCommitJdbc).limitLockWait(autoCommitJdbc);
-            return statements.apply(autoCommitJdbc);
+    public <T> T runOutside(Function<Session, T> statements) {
+        return database.call(jdbc -> {
+            jdbc.dialect().limitLockWait(jdbc);
+            return statements.apply(jdbc);
         });
     }
 
@@ -97,7 +109,8 @@ public final class CallersTransaction {
     /** Makes the commit fail if the transaction has lost the lock of the row, and a larger number is stored there. */
     public void watchRowLock(HighWaterMarkUpdate update, Supplier<RuntimeException> failure) {
         require().watchRowLock(update.id(), () -> {
-            if (runInside(update::isSuperseded)) {
+            if (runInside(jdbc -> jdbc.dialect().lockHighWaterMark(jdbc, update)).stream()
+                    .anyMatch(stored -> stored > (Long) update.number())) {
                 throw failure.get();
             }
         });
@@ -124,16 +137,16 @@ public final class CallersTransaction {
      * @param wrapper runs the statement and the commit, or throws
      */
     public boolean sendWithCommit(Sql statement, Planning planning, Consumer<Runnable> wrapper) {
-        return runInside(template -> Dialect.of(template).canPipeline(template))
+        return runInside(jdbc -> jdbc.dialect().canPipeline(jdbc))
                 && require()
                         .commitWith(
-                                () -> wrapper.accept(() -> runInside(template -> runAndCommit(statement, planning))));
+                                () -> wrapper.accept(() -> runInside(jdbc -> runAndCommit(jdbc, statement, planning))));
     }
 
-    private boolean runAndCommit(Sql statement, Planning planning) {
+    private static boolean runAndCommit(Session jdbc, Sql statement, Planning planning) {
         return Boolean.TRUE.equals(jdbc.execute(statement.text() + "; commit", (PreparedStatement pipelined) -> {
             if (planning == Planning.EACH_TIME) {
-                PostgresDialect.forceReplanning(pipelined);
+                jdbc.dialect().forceReplanning(pipelined);
             }
             new ArgumentPreparedStatementSetter(statement.values()).setValues(pipelined);
             return pipelined.execute();
@@ -145,15 +158,15 @@ public final class CallersTransaction {
      * transaction is rolled back with the given exception.
      */
     public boolean requireWithCommit(Sql change, Planning planning, int rows, Supplier<RuntimeException> failure) {
-        Sql checked = new Sql("with changed as (")
-                .add(change)
-                .add(" returning 1) select 1 / cast(count(*) = " + rows + " as integer) from changed");
-        return sendWithCommit(checked, planning, commit -> {
-            try {
-                commit.run();
-            } catch (RuntimeException refusal) {
-                throw SqlErrors.isDivisionByZero(refusal) ? failure.get() : refusal;
-            }
-        });
+        Sql checked = runInside(jdbc -> Optional.ofNullable(jdbc.dialect().failUnlessChanged(change, rows)))
+                .orElse(null);
+        return checked != null
+                && sendWithCommit(checked, planning, commit -> {
+                    try {
+                        commit.run();
+                    } catch (RuntimeException refusal) {
+                        throw SqlErrors.isDivisionByZero(refusal) ? failure.get() : refusal;
+                    }
+                });
     }
 }

@@ -1,30 +1,29 @@
 package io.coordination.jdbc.internal.connection;
 
-import io.coordination.jdbc.DedicatedConnections;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.runtime.Workers;
+import io.coordination.runtime.SerialTask;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small connection pool for {@link DedicatedConnections}. Connections are opened on demand and closed when idle, and
- * one is reserved for renewals. HikariCP is not suitable here: it is an optional dependency and cannot reserve a
- * connection.
+ * A small pool for {@link OwnConnections}. Connections are opened on demand and closed when idle, and one is reserved for renewals. If the database refuses a further connection, the open ones are shared. HikariCP is not suitable here: it is an optional dependency and cannot reserve a connection.
  */
-public final class ConnectionPool implements AutoCloseable {
+final class ConnectionPool implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -38,90 +37,123 @@ public final class ConnectionPool implements AutoCloseable {
     /** Connections are replaced at this age, so that changes to the credentials or the server address take effect. */
     private static final long MAXIMUM_AGE = TimeUnit.MINUTES.toNanos(10);
 
-    public enum Purpose {
-        RENEWAL,
-        OTHER
-    }
-
-    public interface Work<T> {
-        T execute(Connection connection) throws SQLException;
-    }
+    /** How long the pool stays smaller after the database has refused a connection. */
+    private static final long REFUSAL_DELAY = TimeUnit.MINUTES.toNanos(1);
 
     private record Entry(Connection connection, long openedAt, long usedAt) {}
 
     private final SqlCall<Connection> opener;
-    private final long idleTimeout;
-    private final Executor cleanupExecutor;
-    private final Semaphore allPermits = new Semaphore(SIZE, true);
-    private final Semaphore nonRenewalPermits = new Semaphore(SIZE - 1, true);
+    private final Duration idleTimeout;
+    private final SerialTask cleanup =
+            SerialTask.standalone("Closing idle connections", "coordination-connections", this::closeUnused);
 
     /** Ordered with the most recently used connection first, so that surplus connections reach the idle timeout. */
     private final Deque<Entry> idleConnections = new ConcurrentLinkedDeque<>();
 
-    private final AtomicBoolean isCleanupScheduled = new AtomicBoolean();
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private final Condition slotFreed = lock.newCondition();
+
+    // Guarded by the lock. A caller needs a slot to use or to open a connection.
+    private final Set<Thread> slotOwners = new HashSet<>();
+    private int nonRenewalSlotsInUse;
+    private int waitingRenewals;
+    private int reducedSize;
+    private long reducedUntil = System.nanoTime();
+
     private volatile boolean isClosed;
 
     /**
-     * @param idleTimeout an unused connection is closed after it has been idle for between this duration and twice this
-     *     duration
+     * @param idleTimeout an unused connection is closed after it has been idle for between this duration and twice this duration
      */
-    public ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout) {
+    ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout) {
         this.opener = opener;
-        this.idleTimeout = idleTimeout.toNanos();
-        this.cleanupExecutor = CompletableFuture.delayedExecutor(
-                this.idleTimeout, TimeUnit.NANOSECONDS, Workers.onDemand("coordination-connections"));
+        this.idleTimeout = idleTimeout;
+    }
+
+    void add(Connection connection) {
+        returnToPool(new Entry(connection, System.nanoTime(), System.nanoTime()));
     }
 
     /** @param timeout how long to wait for a free connection */
-    public <T> T execute(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
-        if (purpose == Purpose.RENEWAL) {
-            return executeOnAnyConnection(timeout, work);
-        }
-        acquire(nonRenewalPermits, timeout);
-        try {
-            return executeOnAnyConnection(timeout, work);
-        } finally {
-            nonRenewalPermits.release();
-        }
-    }
-
-    private <T> T executeOnAnyConnection(Duration timeout, Work<T> work) throws SQLException {
-        acquire(allPermits, timeout);
-        try {
-            Entry entry = borrow();
-            T result;
+    <T> T execute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            acquireSlot(purpose, deadline, timeout);
             try {
-                result = work.execute(entry.connection());
-            } catch (SQLException | RuntimeException | Error failure) {
-                if (failure instanceof Exception exception && SqlErrors.isStatementError(exception)) {
-                    returnToPool(entry);
-                } else {
-                    // After a failover, a connection can be alive but point to a read-only server
-                    close(entry);
+                Entry entry = borrow();
+                if (entry != null) {
+                    return execute(entry, work);
                 }
-                throw failure;
+            } finally {
+                releaseSlot(purpose);
             }
-            returnToPool(entry);
-            return result;
-        } finally {
-            allPermits.release();
         }
     }
 
-    private static void acquire(Semaphore permits, Duration timeout) throws SQLException {
+    private <T> T execute(Entry entry, ConnectionWork<T> work) throws SQLException {
+        T result;
         try {
-            if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new SQLTransientConnectionException("Timed out after " + timeout.toMillis()
-                        + " ms: all dedicated connections are waiting for the database.");
+            result = work.execute(entry.connection());
+        } catch (SQLException | RuntimeException | Error failure) {
+            if (failure instanceof Exception exception && SqlErrors.isStatementError(exception)) {
+                returnToPool(entry);
+            } else {
+                // After a failover, a connection can be alive but point to a read-only server
+                close(entry);
             }
+            throw failure;
+        }
+        returnToPool(entry);
+        return result;
+    }
+
+    private void acquireSlot(Purpose purpose, long deadline, Duration timeout) throws SQLException {
+        int renewals = purpose == Purpose.RENEWAL ? 1 : 0;
+        lock.lock();
+        try {
+            waitingRenewals += renewals;
+            if (slotOwners.contains(Thread.currentThread())) {
+                throw new IllegalStateException(
+                        "A thread must not wait for a second dedicated connection, as that could deadlock. Use the session that it already has.");
+            }
+            while (!hasSlot(purpose)) {
+                if (slotFreed.awaitNanos(deadline - System.nanoTime()) <= 0 && !hasSlot(purpose)) {
+                    throw new SQLTransientConnectionException("Timed out after " + timeout.toMillis()
+                            + " ms: all dedicated connections are waiting for the database.");
+                }
+            }
+            slotOwners.add(Thread.currentThread());
+            nonRenewalSlotsInUse += 1 - renewals;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new SQLTransientConnectionException(
                     "Interrupted while waiting for a dedicated connection.", interrupted);
+        } finally {
+            waitingRenewals -= renewals;
+            slotFreed.signalAll();
+            lock.unlock();
         }
     }
 
-    private Entry borrow() throws SQLException {
+    private boolean hasSlot(Purpose purpose) {
+        int size = System.nanoTime() - reducedUntil < 0 ? reducedSize : SIZE;
+        return slotOwners.size() < size
+                && (purpose == Purpose.RENEWAL || waitingRenewals == 0 && nonRenewalSlotsInUse < Math.max(1, size - 1));
+    }
+
+    private void releaseSlot(Purpose purpose) {
+        lock.lock();
+        try {
+            slotOwners.remove(Thread.currentThread());
+            nonRenewalSlotsInUse -= purpose == Purpose.RENEWAL ? 0 : 1;
+            slotFreed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns null if the caller must wait for one of the open connections. */
+    private @Nullable Entry borrow() throws SQLException {
         Entry entry = idleConnections.pollFirst();
         if (entry != null) {
             long now = System.nanoTime();
@@ -136,7 +168,30 @@ public final class ConnectionPool implements AutoCloseable {
                 closeIdle(idleEntry -> true);
             }
         }
-        return new Entry(opener.run(), System.nanoTime(), System.nanoTime());
+        try {
+            return new Entry(opener.run(), System.nanoTime(), System.nanoTime());
+        } catch (SQLException failure) {
+            if (SqlErrors.isLoginRefused(failure) && shrink()) {
+                log.debug("The database refused a further connection, so the open ones are shared", failure);
+                return null;
+            }
+            throw failure;
+        }
+    }
+
+    /** Limits the pool to the connections other than the caller's. Returns false if there are none. */
+    private boolean shrink() {
+        lock.lock();
+        try {
+            int others = Math.min(slotOwners.size() - 1 + idleConnections.size(), SIZE - 1);
+            if (others > 0) {
+                reducedSize = others;
+                reducedUntil = System.nanoTime() + REFUSAL_DELAY;
+            }
+            return others > 0;
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void returnToPool(Entry entry) {
@@ -144,17 +199,14 @@ public final class ConnectionPool implements AutoCloseable {
         if (isClosed) {
             close();
         } else {
-            scheduleCleanup();
+            cleanup.requestAfter(idleTimeout);
         }
     }
 
-    private void scheduleCleanup() {
-        if (!isCleanupScheduled.get() && !idleConnections.isEmpty() && isCleanupScheduled.compareAndSet(false, true)) {
-            cleanupExecutor.execute(() -> {
-                isCleanupScheduled.set(false);
-                closeIdle(entry -> System.nanoTime() - entry.usedAt() >= idleTimeout);
-                scheduleCleanup();
-            });
+    private void closeUnused() {
+        closeIdle(entry -> System.nanoTime() - entry.usedAt() >= idleTimeout.toNanos());
+        if (!idleConnections.isEmpty()) {
+            cleanup.requestAfter(idleTimeout);
         }
     }
 
@@ -162,6 +214,7 @@ public final class ConnectionPool implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        cleanup.cancel();
         closeIdle(entry -> true);
     }
 

@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.connection;
 
-import io.coordination.jdbc.NetworkTimeout;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -44,7 +43,7 @@ public record ConnectionSettings(
             @Nullable String user,
             @Nullable String password) {
         Properties properties = new Properties();
-        properties.putAll(NetworkTimeout.loginTimeoutProperties(url));
+        properties.putAll(Dialect.ofUrl(url).loginTimeouts());
         driverProperties.forEach((name, value) -> properties.setProperty(name.toString(), value.toString()));
         return () -> {
             Driver driver = driverClass == null
@@ -64,7 +63,7 @@ public record ConnectionSettings(
     public Connection open(Function<Dialect, @Nullable String> setupSqlProvider) throws SQLException {
         Connection connection = driver.run();
         try {
-            NetworkTimeout.setTimeout(connection, SETUP_TIMEOUT_MILLIS);
+            Timeouts.setTimeout(connection, SETUP_TIMEOUT_MILLIS);
             connection.setAutoCommit(true);
             if (catalog != null) {
                 connection.setCatalog(catalog);

@@ -1,14 +1,18 @@
 package io.coordination.jdbc.internal.connection;
 
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.DirectFieldAccessor;
@@ -18,10 +22,13 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Finds the pool or driver behind a wrapped data source and reads its current settings. */
 public final class KnownDataSources {
 
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final int MAX_WRAPPER_DEPTH = 20;
 
     /** The settings readers, keyed by class name because all of these classes are optional dependencies. */
@@ -36,6 +43,22 @@ public final class KnownDataSources {
             "org.mariadb.jdbc.MariaDbDataSource", KnownDataSources::readUnpooledSettings,
             "com.mysql.cj.jdbc.MysqlDataSource", KnownDataSources::readUnpooledSettings,
             "org.h2.jdbcx.JdbcDataSource", KnownDataSources::readUnpooledSettings);
+
+    private static final SingletonSupplier<List<Class<?>>> PRESENT_TYPES =
+            SingletonSupplier.of(() -> READERS.keySet().stream()
+                    .filter(name -> ClassUtils.isPresent(name, KnownDataSources.class.getClassLoader()))
+                    .<Class<?>>map(name -> ClassUtils.resolveClassName(name, KnownDataSources.class.getClassLoader()))
+                    .toList());
+
+    private static final ClassValue<Optional<Method>> URL_GETTERS = new ClassValue<>() {
+        @Override
+        protected Optional<Method> computeValue(Class<?> type) {
+            return Stream.of("getJdbcUrl", "getUrl")
+                    .flatMap(name -> Stream.ofNullable(ClassUtils.getMethodIfAvailable(type, name)))
+                    .filter(Method::trySetAccessible)
+                    .findFirst();
+        }
+    };
 
     private KnownDataSources() {}
 
@@ -62,37 +85,53 @@ public final class KnownDataSources {
                 : dataSource;
     }
 
-    /** Returns null if the data source is of an unknown type or does not expose its settings. */
-    public static @Nullable ConnectionSettings readSettings(DataSource outermost) throws Exception {
+    /** Whether the data source is itself a pool or a driver of a known kind, rather than a wrapper. */
+    static boolean isKnown(DataSource dataSource) {
+        return findReader(dataSource) != null;
+    }
+
+    /**
+     * Returns the pool or driver that the data source selects for the calling thread, or null if it is of an unknown kind or none is selected.
+     */
+    static @Nullable DataSource findPool(DataSource outermost) {
         DataSource layer = outermost;
-        for (int depth = 0; layer != null && depth < MAX_WRAPPER_DEPTH; depth++) {
-            for (Class<?> type = layer.getClass();
-                    type != null && !(layer instanceof Advised);
-                    type = type.getSuperclass()) {
-                Function<DataSource, @Nullable ConnectionSettings> reader = READERS.get(type.getName());
-                if (reader != null) {
-                    return reader.apply(layer);
+        try {
+            for (int depth = 0; layer != null && depth < MAX_WRAPPER_DEPTH; depth++) {
+                if (isKnown(layer)) {
+                    return layer;
                 }
+                layer = unwrap(layer);
             }
-            layer = unwrap(layer);
+        } catch (Exception | LinkageError failure) {
+            log.debug("Could not find the pool behind a data source", failure);
         }
         return null;
     }
 
-    /**
-     * Returns the name of an exhausted pool. Returns null for a HikariCP pool with spare capacity, because that pool is
-     * only waiting for the database. Avoids the pool's {@code toString()}, which may contain a password.
-     */
-    static @Nullable String getPoolNameIfExhausted(DataSource pool) {
-        PropertyAccessor accessor = new BeanWrapperImpl(pool);
-        if (!accessor.isReadableProperty("hikariPoolMXBean.activeConnections")) {
-            return ClassUtils.getUserClass(pool).getName();
+    /** Returns null if the data source is of an unknown kind or does not expose its settings. */
+    static @Nullable ConnectionSettings readSettings(DataSource dataSource) {
+        DataSource pool = findPool(dataSource);
+        return pool == null ? null : Objects.requireNonNull(findReader(pool)).apply(pool);
+    }
+
+    /** Returns the URL that is configured for a pool, without reading its credentials. */
+    static @Nullable Object readUrl(DataSource pool) {
+        return URL_GETTERS
+                .get(pool.getClass())
+                .map(getter -> ReflectionUtils.invokeMethod(getter, pool))
+                .orElse(null);
+    }
+
+    private static @Nullable Function<DataSource, @Nullable ConnectionSettings> findReader(DataSource layer) {
+        for (Class<?> type = layer.getClass();
+                type != null && !(layer instanceof Advised);
+                type = type.getSuperclass()) {
+            Function<DataSource, @Nullable ConnectionSettings> reader = READERS.get(type.getName());
+            if (reader != null) {
+                return reader;
+            }
         }
-        return Objects.equals(
-                        accessor.getPropertyValue("hikariPoolMXBean.activeConnections"),
-                        accessor.getPropertyValue("maximumPoolSize"))
-                ? getStringProperty(accessor, "poolName")
-                : null;
+        return null;
     }
 
     private static @Nullable DataSource unwrap(DataSource wrapper) throws Exception {
@@ -103,9 +142,8 @@ public final class KnownDataSources {
         if (wrapper instanceof DelegatingDataSource delegating) {
             return delegating.getTargetDataSource();
         }
-        for (String name : READERS.keySet()) {
-            Class<?> type = ClassUtils.isPresent(name, null) ? ClassUtils.resolveClassName(name, null) : null;
-            if (type != null && wrapper.isWrapperFor(type)) {
+        for (Class<?> type : PRESENT_TYPES.obtain()) {
+            if (wrapper.isWrapperFor(type)) {
                 return (DataSource) wrapper.unwrap(type);
             }
         }

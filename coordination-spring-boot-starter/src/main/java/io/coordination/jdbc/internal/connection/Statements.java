@@ -1,7 +1,6 @@
 package io.coordination.jdbc.internal.connection;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Sql;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.RowMapperResultSetExtractor;
@@ -29,22 +27,22 @@ public final class Statements {
 
     public final Dialect dialect;
 
-    private final JdbcTemplate jdbc;
+    private final Session jdbc;
     private final boolean isPipelined;
     private final List<PendingStatement> pending = new ArrayList<>();
 
     /** Statements that are prepended to each round trip outside a transaction. */
     private List<String> settings = List.of();
 
-    public Statements(JdbcTemplate jdbc) {
+    public Statements(Session jdbc) {
         this.jdbc = jdbc;
-        this.dialect = Dialect.of(jdbc);
+        this.dialect = jdbc.dialect();
         this.isPipelined = dialect.canPipeline(jdbc);
     }
 
     /** Runs statements in one transaction, on a connection in auto-commit mode. */
     public static <T> T runInTransaction(
-            JdbcTemplate jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
+            Session jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
         try {
             begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)));
@@ -63,7 +61,7 @@ public final class Statements {
     }
 
     /** Runs statements that do not need to share a transaction. */
-    public static <T> T runWithoutTransaction(JdbcTemplate jdbc, Dialect.Commit commit, Function<Statements, T> body) {
+    public static <T> T runWithoutTransaction(Session jdbc, Dialect.Commit commit, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
         statements.settings = statements.isPipelined ? statements.dialect.settingStatements(commit) : List.of();
         T result = body.apply(statements);
@@ -71,10 +69,10 @@ public final class Statements {
         return result;
     }
 
-    /** Sends the pending statements and queries the table format immediately. */
-    public TableFormat readTableFormat(String table) {
+    /** Sends the pending statements, and returns the session for a query whose result is needed at once. */
+    public Session flush() {
         send();
-        return TableFormat.of(jdbc, table, "");
+        return jdbc;
     }
 
     public void execute(Sql sql) {
@@ -88,6 +86,13 @@ public final class Statements {
         AtomicInteger count = new AtomicInteger();
         add(new PendingStatement(sql, rows -> true, count::set));
         return count;
+    }
+
+    /** Like {@link #count} for an insert. If a key exists already, the count is less than the number of its rows. */
+    public AtomicInteger insertIfAbsent(Sql insert) {
+        return isPipelined
+                ? count(new Sql("").add(insert).add(dialect.ignoreDuplicateClause()))
+                : new AtomicInteger(dialect.insertIfAbsent(jdbc, insert));
     }
 
     public <T> List<T> query(Sql sql, RowMapper<T> mapper) {
@@ -121,7 +126,7 @@ public final class Statements {
         List<PendingStatement> batch = List.copyOf(pending);
         pending.clear();
         Sql joined = new Sql("").addEach(batch, "; ", PendingStatement::sql);
-        Object unused = jdbc.execute(joined.text(), (PreparedStatement statement) -> {
+        jdbc.execute(joined.text(), (PreparedStatement statement) -> {
             new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
             boolean hasRows = statement.execute();
             for (int i = 0; i < batch.size(); i++) {
@@ -134,7 +139,7 @@ public final class Statements {
     private static void readResult(Statement statement, boolean hasRows, PendingStatement target) throws SQLException {
         if (hasRows) {
             try (ResultSet rows = statement.getResultSet()) {
-                Object unused = target.rows().extractData(rows);
+                target.rows().extractData(rows);
             }
         } else {
             target.count().accept(statement.getUpdateCount());

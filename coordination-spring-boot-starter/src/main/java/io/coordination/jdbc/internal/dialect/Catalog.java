@@ -1,8 +1,7 @@
 package io.coordination.jdbc.internal.dialect;
 
-import java.sql.Connection;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.List;
+import java.util.Objects;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.util.StringUtils;
 
@@ -13,28 +12,26 @@ public enum Catalog {
     MYSQL,
     H2;
 
-    /** Returns the catalog for the name of a supported database, in any case. */
-    public static Optional<Catalog> of(String product) {
-        return switch (product.toLowerCase(Locale.ROOT)) {
-            case "postgresql" -> Optional.of(POSTGRESQL);
-            case "mysql", "mariadb" -> Optional.of(MYSQL);
-            case "h2" -> Optional.of(H2);
-            default -> Optional.empty();
+    public static Catalog of(DatabaseProduct product) {
+        return switch (product) {
+            case POSTGRESQL -> POSTGRESQL;
+            case MYSQL, MARIADB -> MYSQL;
+            case H2 -> H2;
         };
     }
 
-    /**
-     * Returns whether a supported database has a table with the column {@code id}. Causes no SQL error if it has not.
-     */
-    public static boolean hasTable(JdbcOperations jdbc, String table) {
-        return of(String.valueOf(jdbc.execute(
-                        (Connection connection) -> connection.getMetaData().getDatabaseProductName())))
-                .map(catalog -> catalog == POSTGRESQL
-                        ? "select count(to_regclass('" + table + "'))"
-                        : catalog.countColumns(table, "id"))
-                .map(query -> jdbc.queryForObject(query, Long.class))
-                .filter(count -> count > 0)
-                .isPresent();
+    /** Returns whether the connection finds a table with the column {@code id}. Causes no SQL error if it does not. */
+    public boolean hasTable(JdbcOperations jdbc, String table) {
+        String query = this == POSTGRESQL ? "select count(to_regclass('" + table + "'))" : countColumns(table, "id");
+        return Objects.requireNonNull(jdbc.queryForObject(query, Long.class)) > 0;
+    }
+
+    /** Returns a few of the schemas that have a table with this unqualified name. */
+    public List<String> findSchemas(JdbcOperations jdbc, String table) {
+        String query = this == POSTGRESQL
+                ? "select schemaname from pg_tables where tablename = lower(?)"
+                : "select TABLE_SCHEMA from INFORMATION_SCHEMA.TABLES where upper(TABLE_NAME) = upper(?)";
+        return jdbc.query(query + " order by 1 limit 3", (row, index) -> row.getString(1), table);
     }
 
     public String countColumns(String table, String column) {

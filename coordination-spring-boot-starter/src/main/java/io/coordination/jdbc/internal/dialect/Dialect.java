@@ -7,16 +7,16 @@ import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.jdbc.internal.sql.PermitClaim;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.sql.TakeRules;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
@@ -35,29 +35,31 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         MAY_BE_LOST
     }
 
-    static Dialect of(JdbcOperations jdbc) {
-        return Objects.requireNonNull(jdbc.execute((Connection connection) -> of(connection)));
-    }
-
     static Dialect of(Connection connection) throws SQLException {
-        return forProductName(connection.getMetaData().getDatabaseProductName());
+        String name = connection.getMetaData().getDatabaseProductName();
+        return DatabaseProduct.named(name).map(Dialect::of).orElseGet(() -> new GenericDialect(name));
     }
 
     /** Determines the dialect from a JDBC URL, before a connection is available. */
     static Dialect ofUrl(String url) {
-        return forProductName(Stream.of("PostgreSQL", "MariaDB", "MySQL", "H2")
-                .filter(product -> url.contains(":" + product.toLowerCase(Locale.ROOT) + ":"))
-                .findFirst()
-                .orElse("this database"));
+        return DatabaseProduct.ofUrl(url).map(Dialect::of).orElseGet(() -> new GenericDialect("this database"));
     }
 
-    private static Dialect forProductName(String product) {
+    private static Dialect of(DatabaseProduct product) {
         return switch (product) {
-            case "PostgreSQL" -> new PostgresDialect();
-            case "MariaDB", "MySQL" -> new MySqlDialect();
-            case "H2" -> new H2Dialect();
-            default -> new GenericDialect(product);
+            case POSTGRESQL -> new PostgresDialect();
+            case MARIADB, MYSQL -> new MySqlDialect();
+            case H2 -> new H2Dialect();
         };
+    }
+
+    /** Returns the name of the database if only the features that need standard SQL work on it, and otherwise null. */
+    default @Nullable String unsupportedProduct() {
+        return null;
+    }
+
+    default boolean isSupported() {
+        return unsupportedProduct() == null;
     }
 
     /**
@@ -68,9 +70,33 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
      */
     String now();
 
-    /** Returns the character set of a table's columns, as reported by the database. */
-    default @Nullable String characterSet(JdbcOperations jdbc, String table) {
-        return "UTF8";
+    /** Returns the character set of a table's columns, or a subset of it. */
+    default Charset charset(JdbcOperations jdbc, String table) {
+        return StandardCharsets.UTF_8;
+    }
+
+    /** Returns the clause that follows a query and limits its rows to a number or a parameter. */
+    default String limit(String rows) {
+        return " limit " + rows;
+    }
+
+    default String limit(int rows) {
+        return limit(Integer.toString(rows));
+    }
+
+    /** Returns the clause that follows a query and locks its rows. */
+    default String forUpdate() {
+        return " for update";
+    }
+
+    /** Like {@link #forUpdate}, but omits the rows that another transaction has locked. */
+    default String forUpdateSkipLocked() {
+        return " for update skip locked";
+    }
+
+    /** Returns a parameter for a text whose type the rest of the statement does not determine. */
+    default String textParameter() {
+        return "?";
     }
 
     // ---- connections
@@ -237,17 +263,33 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
 
     // ---- the caller's transaction
 
+    /** Makes the database plan a statement for the current size of its table, instead of using a cached plan. */
+    default void forceReplanning(PreparedStatement statement) throws SQLException {}
+
+    /** Returns a statement that runs a change, and divides by zero unless it has changed this number of rows. Returns null if the database has none. */
+    default @Nullable Sql failUnlessChanged(Sql change, int rows) {
+        return null;
+    }
+
     /** Updates rows by key, using a query plan for the current table size. Returns the row count. */
     default int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
         return jdbc.update(sql.text(), sql.values());
     }
 
     /**
-     * Returns the suffix that makes an insert skip duplicate keys, or an empty string if a transaction can continue
-     * after the error.
+     * Returns the suffix that makes an insert skip duplicate keys, or an empty string if it throws a {@link DuplicateKeyException} that is neither logged nor ends the transaction. The table must have the column {@code id}.
      */
     default String ignoreDuplicateClause() {
         return "";
+    }
+
+    /** Runs an insert, and returns the number of its rows if all keys were new, and otherwise a smaller number. */
+    default int insertIfAbsent(JdbcOperations jdbc, Sql insert) {
+        try {
+            return jdbc.update(insert.text() + ignoreDuplicateClause(), insert.values());
+        } catch (DuplicateKeyException duplicate) {
+            return 0;
+        }
     }
 
     /**
@@ -270,6 +312,11 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
             }
             return false;
         }
+    }
+
+    /** Returns the stored number of a high-water mark and locks its row, or an empty list if there is no row. */
+    default List<Long> lockHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        return mark.readStoredNumber(jdbc, forUpdate());
     }
 
     // ---- tenants
@@ -295,7 +342,7 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
             jdbc.execute("select 1 from " + table + " where 1 = 0");
             return true;
         } catch (DataAccessException failure) {
-            if (!SqlErrors.isTableUnusable(failure)) {
+            if (!SqlErrors.isRejected(failure)) {
                 throw failure;
             }
             return false;

@@ -18,6 +18,11 @@ public record GenericDialect(String product) implements Dialect {
     }
 
     @Override
+    public String unsupportedProduct() {
+        return product;
+    }
+
+    @Override
     public boolean hasNetworkTimeout() {
         return product.equals("Oracle") || product.equals("Microsoft SQL Server");
     }

@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.NetworkTimeout;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -28,12 +27,6 @@ public record JdbcAddress(
 
     private record KnownDriver(String className, String dependency) {}
 
-    private static final Map<String, KnownDriver> DRIVERS = Map.of(
-            "jdbc:postgresql:", new KnownDriver("org.postgresql.Driver", "org.postgresql:postgresql"),
-            "jdbc:mariadb:", new KnownDriver("org.mariadb.jdbc.Driver", "org.mariadb.jdbc:mariadb-java-client"),
-            "jdbc:mysql:", new KnownDriver("com.mysql.cj.jdbc.Driver", "com.mysql:mysql-connector-j"),
-            "jdbc:h2:", new KnownDriver("org.h2.Driver", "com.h2database:h2"));
-
     /** Returns an exception that fails startup. It does not include the URL, which may contain a password. */
     public static InvalidConfigurationPropertyValueException configurationError(String reason) {
         return new InvalidConfigurationPropertyValueException("coordination.store", "jdbc", reason);
@@ -42,7 +35,7 @@ public record JdbcAddress(
     /** Returns an unpooled data source, because the lock store manages its few connections itself. */
     public DataSource dataSource() {
         Properties driverProperties = new Properties();
-        driverProperties.putAll(NetworkTimeout.loginTimeoutProperties(url));
+        driverProperties.putAll(Dialect.ofUrl(url).loginTimeouts());
         driverProperties.putAll(properties);
         SimpleDriverDataSource dataSource = new SimpleDriverDataSource(driver(), url, driverProperties);
         dataSource.setUsername(user);
@@ -54,11 +47,12 @@ public record JdbcAddress(
         if (driverClass != null) {
             return load(new KnownDriver(driverClass, "that contains " + driverClass));
         }
-        for (Map.Entry<String, KnownDriver> entry : DRIVERS.entrySet()) {
-            if (url.startsWith(entry.getKey())) {
-                return load(entry.getValue());
+        for (DatabaseProduct product : DatabaseProduct.values()) {
+            if (url.startsWith("jdbc:" + product.id() + ":")) {
+                return load(new KnownDriver(product.driverClass, product.driverDependency));
             }
         }
+
         try {
             return DriverManager.getDriver(url);
         } catch (SQLException unknown) {

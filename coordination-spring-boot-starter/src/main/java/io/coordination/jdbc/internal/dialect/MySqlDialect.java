@@ -5,6 +5,8 @@ import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.sql.TakeRules;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.Statement;
@@ -40,13 +42,18 @@ record MySqlDialect() implements Dialect {
     }
 
     @Override
-    public @Nullable String characterSet(JdbcOperations jdbc, String table) {
+    public Charset charset(JdbcOperations jdbc, String table) {
         int dot = table.indexOf('.');
-        return jdbc.queryForObject(
+        String name = jdbc.queryForObject(
                 CHARACTER_SET_QUERY,
                 String.class,
                 table.substring(0, Math.max(0, dot)).replace("`", ""),
                 table.substring(dot + 1));
+        return switch (String.valueOf(name)) {
+            case "utf8mb4" -> StandardCharsets.UTF_8;
+            case "latin1" -> StandardCharsets.ISO_8859_1;
+            default -> StandardCharsets.US_ASCII;
+        };
     }
 
     @Override
@@ -140,6 +147,30 @@ record MySqlDialect() implements Dialect {
         return new Sql("straight_join " + table + " " + alias + " on ").add(condition);
     }
 
+    /** MariaDB's driver logs each error, and {@code insert ignore} would also accept values that it has to truncate. */
+    @Override
+    public String ignoreDuplicateClause() {
+        return " on duplicate key update id = id";
+    }
+
+    /**
+     * By default, the drivers count a duplicate like an inserted row. So a duplicate is reported through {@code last_insert_id}, with the value that the session already has if there is one.
+     */
+    @Override
+    public int insertIfAbsent(JdbcOperations jdbc, Sql insert) {
+        String upsert = insert.text()
+                + " on duplicate key update id = if(last_insert_id(greatest(last_insert_id(), 1)), id, id)";
+        return Objects.requireNonNull(jdbc.execute(
+                connection -> connection.prepareStatement(upsert, Statement.RETURN_GENERATED_KEYS),
+                (PreparedStatement statement) -> {
+                    new ArgumentPreparedStatementSetter(insert.values()).setValues(statement);
+                    int count = statement.executeUpdate();
+                    try (ResultSet duplicate = statement.getGeneratedKeys()) {
+                        return duplicate.next() ? 0 : count;
+                    }
+                }));
+    }
+
     /**
      * Uses an upsert, because updating a missing row takes a gap lock, and two transactions inserting into that gap
      * would block each other.
@@ -152,7 +183,8 @@ record MySqlDialect() implements Dialect {
                 + mark.usedAtAssignment("", "values(used_at)");
         return executeForLastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
                 // With useAffectedRows, the driver returns nothing if the row already had this number
-                || (mark.operator().equals("<=") && mark.isStored(jdbc));
+                || (mark.operator().equals("<=")
+                        && lockHighWaterMark(jdbc, mark).contains(mark.number()));
     }
 
     /** The upper bits of {@code uuid_short} are the server's id and the time of its start. */

@@ -10,6 +10,7 @@ import io.coordination.jdbc.internal.sql.PermitClaim;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.sql.TakeRules;
 import io.coordination.lock.Permit;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -23,7 +24,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
 import org.springframework.dao.CannotAcquireLockException;
@@ -32,13 +32,11 @@ import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.RowMapperResultSetExtractor;
-import org.springframework.util.ClassUtils;
 
 /** The dialect for PostgreSQL. Batches are passed as arrays, so one prepared statement serves all batch sizes. */
 public record PostgresDialect() implements Dialect {
 
-    private static final boolean HAS_DRIVER =
-            ClassUtils.isPresent("org.postgresql.PGConnection", PostgresDialect.class.getClassLoader());
+    private static final boolean HAS_DRIVER = DatabaseProduct.hasNotificationDriver();
 
     private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("held.", "excluded.$1");
 
@@ -98,8 +96,18 @@ public record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public @Nullable String characterSet(JdbcOperations jdbc, String table) {
-        return jdbc.queryForObject("select current_setting('server_encoding')", String.class);
+    public Charset charset(JdbcOperations jdbc, String table) {
+        return switch (String.valueOf(jdbc.queryForObject("select current_setting('server_encoding')", String.class))) {
+            case "UTF8" -> StandardCharsets.UTF_8;
+            case "LATIN1" -> StandardCharsets.ISO_8859_1;
+            default -> StandardCharsets.US_ASCII;
+        };
+    }
+
+    /** With {@code stringtype=unspecified}, the driver sends a text without a type. */
+    @Override
+    public String textParameter() {
+        return "cast(? as text)";
     }
 
     @Override
@@ -234,10 +242,18 @@ public record PostgresDialect() implements Dialect {
                 mapper);
     }
 
-    public static void forceReplanning(PreparedStatement statement) throws SQLException {
+    @Override
+    public void forceReplanning(PreparedStatement statement) throws SQLException {
         if (HAS_DRIVER && statement.isWrapperFor(PGStatement.class)) {
             statement.unwrap(PGStatement.class).setPrepareThreshold(0);
         }
+    }
+
+    @Override
+    public Sql failUnlessChanged(Sql change, int rows) {
+        return new Sql("with changed as (")
+                .add(change)
+                .add(" returning 1) select 1 / cast(count(*) = " + rows + " as integer) from changed");
     }
 
     @Override

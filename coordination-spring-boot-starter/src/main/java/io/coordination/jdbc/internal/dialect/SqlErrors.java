@@ -1,6 +1,8 @@
 package io.coordination.jdbc.internal.dialect;
 
 import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLTransientConnectionException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +26,17 @@ public final class SqlErrors {
 
     /**
      * The SQL states for a missing table. The first is PostgreSQL's, and the second is used by the other databases. H2
-     * uses the third if a table with a similar name exists, and the fourth if the database is empty.
+     * uses the third if a table with a similar name exists, the fourth if the database is empty, and the last if the schema is missing.
      */
-    private static final Set<String> MISSING_TABLE_STATES = Set.of("42P01", "42S02", "42S03", "42S04");
+    private static final Set<String> MISSING_TABLE_STATES = Set.of("42P01", "42S02", "42S03", "42S04", "90079");
 
     /**
      * The SQL states for a missing column. The first is PostgreSQL's, and the second is used by the other databases.
      */
     private static final Set<String> MISSING_COLUMN_STATES = Set.of("42703", "42S22");
+
+    /** The MariaDB and MySQL error code for a name that no table can have. */
+    private static final int INVALID_TABLE_NAME = 1103;
 
     private static final String ACCESS_DENIED_IN_POSTGRES = "42501";
 
@@ -75,13 +80,33 @@ public final class SqlErrors {
                 || sqlState(failure).startsWith("P0");
     }
 
-    /** Whether a table is missing or the user has no permission to use it. */
+    /** Whether a connection could not be obtained or was lost, also because the server is starting, stopping or full. */
+    public static boolean isConnectionFailure(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException sql
+                    && (sql instanceof SQLTransientConnectionException
+                            || sql instanceof SQLNonTransientConnectionException
+                            || sqlState(sql).startsWith("08")
+                            || sqlState(sql).startsWith("57P0")
+                            || sqlState(sql).equals(TOO_MANY_CONNECTIONS_IN_POSTGRES))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a table or a column is known to be missing, or the user has no permission to use it. */
     public static boolean isTableUnusable(Exception failure) {
-        return isAccessDenied(failure) || sqlState(failure).startsWith("42");
+        return isMissingTable(failure) || isMissingColumn(failure) || isAccessDenied(failure);
+    }
+
+    /** Whether the server does not accept a statement or a name in it. The reason may be unknown. */
+    public static boolean isRejected(Exception failure) {
+        return isTableUnusable(failure) || sqlState(failure).startsWith("42");
     }
 
     public static boolean isMissingTable(Exception failure) {
-        return MISSING_TABLE_STATES.contains(sqlState(failure));
+        return MISSING_TABLE_STATES.contains(sqlState(failure)) || errorCode(failure) == INVALID_TABLE_NAME;
     }
 
     public static boolean isMissingColumn(Exception failure) {
@@ -91,7 +116,11 @@ public final class SqlErrors {
     /** Whether a row could not be written because it is newer than the transaction's snapshot. */
     public static boolean isSnapshotConflict(Exception failure) {
         return errorCode(failure) == RECORD_CHANGED
-                || sqlState(failure).equals("40001") && errorCode(failure) != DEADLOCK && !isLockTimeout(failure);
+                || isSerializationFailure(failure) && errorCode(failure) != DEADLOCK && !isLockTimeout(failure);
+    }
+
+    public static boolean isSerializationFailure(Exception failure) {
+        return sqlState(failure).equals("40001");
     }
 
     public static boolean isDivisionByZero(Exception failure) {

@@ -2,6 +2,7 @@ package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Sql;
@@ -49,7 +50,7 @@ final class AdvisoryLocks implements TransactionSynchronization, PriorityOrdered
         for (Lease lease : leases) {
             String digest = TableFormat.digest(List.of(
                     application, lease.resource().name(), lease.resource().key()));
-            Dialect dialect = statements.runInside(Dialect::of);
+            Dialect dialect = statements.runInside(Session::dialect);
             if (!statements.runInside(jdbc -> dialect.takeAdvisoryLock(jdbc, digest))) {
                 return false;
             }

@@ -1,16 +1,17 @@
 package io.coordination.jdbc.internal.fence;
 
-import io.coordination.jdbc.DedicatedConnections;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
-import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.schema.RowSweep;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.lock.Lease;
+import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
-import java.sql.Connection;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * The rows of fenced locks in the table of the {@link JdbcFencingGuard}. A row has the highest token of its resource.
@@ -34,35 +34,34 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * @param catalog the catalog of that connection
  * @param hasUsedAt false if the table has not been updated since release 0.3
  */
-record FenceRows(String table, String url, String catalog, TableFormat format, boolean hasUsedAt) {
+public record FenceRows(String table, String url, String catalog, TableFormat format, boolean hasUsedAt) {
 
     private static final Duration RETENTION = Duration.ofDays(1);
-    private static final int SWEEP_BATCH_SIZE = 1_000;
+    public static final List<String> KEY_COLUMNS = List.of("lock_name", "lock_key");
 
     private record Version(long token, long usedAt) {}
 
-    static FenceRows read(JdbcTemplate jdbc, FenceTable table) {
+    static FenceRows read(Session jdbc, FenceTable table) {
         boolean hasUsedAt = TableFormat.hasColumn(jdbc, table.name(), HighWaterMarkUpdate.USED_AT);
         TableFormat format = TableFormat.of(jdbc, table.name(), table.application());
         String qualified =
                 table.name().contains(".") ? table.name() : format.dialect().qualify(jdbc, table.name());
-        return new FenceRows(
-                qualified,
-                String.valueOf(jdbc.execute(DedicatedConnections::urlOf)),
-                String.valueOf(jdbc.execute(Connection::getCatalog)),
-                format,
-                hasUsedAt);
+        return new FenceRows(qualified, jdbc.url(), jdbc.catalogName(), format, hasUsedAt);
+    }
+
+    public static List<String> key(Resource resource) {
+        return List.of(resource.name(), resource.key());
     }
 
     String id(Lease lease) {
-        return format.id(FenceTable.key(lease.resource()));
+        return format.id(key(lease.resource()));
     }
 
     HighWaterMarkUpdate toUpdate(Lease lease) {
         HighWaterMarkUpdate update = format.toUpdate(
                 table,
-                FenceTable.KEY_COLUMNS,
-                FenceTable.key(lease.resource()),
+                KEY_COLUMNS,
+                key(lease.resource()),
                 "token",
                 lease.token().value(),
                 "<=");
@@ -70,7 +69,7 @@ record FenceRows(String table, String url, String catalog, TableFormat format, b
     }
 
     /** Stores the tokens outside any transaction, and returns the leases for which that succeeded. */
-    Set<Lease> raise(JdbcTemplate jdbc, List<Lease> leases) {
+    Set<Lease> raise(Session jdbc, List<Lease> leases) {
         // One row for each id, in the same order on all instances
         Map<String, Lease> latest = new TreeMap<>();
         List<String> ids = leases.stream().map(this::id).toList();
@@ -108,7 +107,7 @@ record FenceRows(String table, String url, String catalog, TableFormat format, b
     }
 
     /** Stores the token in the caller's transaction, and so locks the row. */
-    void lock(JdbcTemplate jdbc, Lease lease, HighWaterMarkUpdate update) {
+    void lock(Session jdbc, Lease lease, HighWaterMarkUpdate update) {
         try {
             if (!format.dialect().raiseHighWaterMark(jdbc, update)) {
                 throw new StaleTokenException(lease.resource(), lease.token());
@@ -122,7 +121,7 @@ record FenceRows(String table, String url, String catalog, TableFormat format, b
      * Like {@link #lock}, but only if the row is still as the transaction's snapshot shows it. MariaDB and MySQL would
      * otherwise update the latest version without an error.
      */
-    void lockIfUnchanged(JdbcTemplate jdbc, Lease lease, HighWaterMarkUpdate update) {
+    void lockIfUnchanged(Session jdbc, Lease lease, HighWaterMarkUpdate update) {
         try {
             Version seen = readVersion(jdbc, update, "");
             if (seen != null && seen.token() > lease.token().value()) {
@@ -130,7 +129,9 @@ record FenceRows(String table, String url, String catalog, TableFormat format, b
             }
             boolean isUnchanged = seen == null
                     ? jdbc.update(update.insertSql("", "?"), update.values().toArray()) == 1
-                    : replace(jdbc, update, seen) || seen.equals(readVersion(jdbc, update, " for update"));
+                    : replace(jdbc, update, seen)
+                            || seen.equals(
+                                    readVersion(jdbc, update, jdbc.dialect().forUpdate()));
             if (!isUnchanged) {
                 throw staleSnapshot(lease, null);
             }
@@ -141,7 +142,7 @@ record FenceRows(String table, String url, String catalog, TableFormat format, b
         }
     }
 
-    private @Nullable Version readVersion(JdbcTemplate jdbc, HighWaterMarkUpdate update, String lockClause) {
+    private @Nullable Version readVersion(Session jdbc, HighWaterMarkUpdate update, String lockClause) {
         List<Version> rows = jdbc.query(
                 "select token, " + usedAt() + " from " + table + " where id = ?" + lockClause,
                 (row, index) -> new Version(row.getLong(1), row.getLong(2)),
@@ -149,7 +150,7 @@ record FenceRows(String table, String url, String catalog, TableFormat format, b
         return rows.isEmpty() ? null : rows.get(0);
     }
 
-    private boolean replace(JdbcTemplate jdbc, HighWaterMarkUpdate update, Version seen) {
+    private boolean replace(Session jdbc, HighWaterMarkUpdate update, Version seen) {
         Sql sql = new Sql("update " + table + " set token = ?", update.number());
         if (hasUsedAt) {
             sql.add(", used_at = ?", Math.max(seen.usedAt() + 1, System.currentTimeMillis()));
@@ -171,20 +172,11 @@ record FenceRows(String table, String url, String catalog, TableFormat format, b
                 cause);
     }
 
-    /** Deletes a batch of unused rows, and returns whether more may remain. Rows that only the guard uses stay. */
-    boolean sweep(JdbcTemplate jdbc) {
-        if (!hasUsedAt) {
-            return false;
+    /** Deletes the unused rows. Rows that only the guard uses stay. */
+    void sweep(Database database) {
+        if (hasUsedAt) {
+            long limit = System.currentTimeMillis() - RETENTION.toMillis();
+            new RowSweep(database, table, dialect -> new Sql("used_at < ?", limit)).run();
         }
-        long limit = System.currentTimeMillis() - RETENTION.toMillis();
-        List<String> ids = jdbc.queryForList(
-                "select id from " + table + " where used_at < ? limit " + SWEEP_BATCH_SIZE, String.class, limit);
-        if (!ids.isEmpty()) {
-            Dialect dialect = format.dialect();
-            Sql delete = new Sql(dialect.deleteByIdPrefix(table) + " where used_at < ? and ", limit)
-                    .add(dialect.in("id", ids));
-            dialect.update(jdbc, delete, Dialect.Commit.MAY_BE_LOST);
-        }
-        return ids.size() == SWEEP_BATCH_SIZE;
     }
 }

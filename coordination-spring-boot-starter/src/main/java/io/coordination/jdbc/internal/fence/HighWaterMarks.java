@@ -1,12 +1,13 @@
 package io.coordination.jdbc.internal.fence;
 
 import io.coordination.TransactionAbortedException;
-import io.coordination.jdbc.NetworkTimeout;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableLocation;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
@@ -18,7 +19,6 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -39,7 +39,7 @@ public final class HighWaterMarks {
      * @param advice the remedy to report if no transaction is active
      */
     public record Layout(
-            FeatureTables table,
+            TableSet table,
             String application,
             List<String> keys,
             String number,
@@ -49,6 +49,7 @@ public final class HighWaterMarks {
 
     private final CallersTransaction transaction;
     private final Layout layout;
+    private final Database database;
     private final TableLocation location;
     private volatile boolean hasTriedToLocate;
     private volatile @Nullable TableFormat format;
@@ -56,8 +57,8 @@ public final class HighWaterMarks {
     private HighWaterMarks(DataSource dataSource, Layout layout) {
         this.transaction = new CallersTransaction(dataSource, layout.table());
         this.layout = layout;
-        this.location = new TableLocation(
-                new AutoCommitRunner(dataSource, NetworkTimeout.DEFAULT_TIMEOUT, layout.table()), table());
+        this.database = layout.table().in(dataSource, Timeouts.DEFAULT_TIMEOUT);
+        this.location = new TableLocation(database, table());
     }
 
     public static List<HighWaterMarks> forDataSources(Collection<DataSource> dataSources, Layout layout) {
@@ -86,13 +87,18 @@ public final class HighWaterMarks {
     }
 
     /** Runs statements in the transaction of the calling thread. */
-    public <T> T run(Function<JdbcTemplate, T> statements) {
+    public <T> T run(Function<Session, T> statements) {
         return transaction.runInside(statements);
     }
 
     /** Runs statements in auto-commit mode. */
-    public <T> T runOutsideTransaction(Function<JdbcTemplate, T> statements) {
+    public <T> T runOutsideTransaction(Function<Session, T> statements) {
         return transaction.runOutside(statements);
+    }
+
+    /** Returns false if the table is missing, or the database is not supported. Causes no SQL error. */
+    public boolean hasTable() {
+        return layout.table().exists(database);
     }
 
     public String table() {
@@ -133,7 +139,7 @@ public final class HighWaterMarks {
     }
 
     private @Nullable HighWaterMarkUpdate raise(
-            Function<JdbcTemplate, String> tableName, List<String> key, long number, String errorPrefix) {
+            Function<Session, String> tableName, List<String> key, long number, String errorPrefix) {
         ThreadTransaction open = transaction.find();
         if (open == null) {
             String reason = ThreadTransaction.open() != null
@@ -170,7 +176,7 @@ public final class HighWaterMarks {
                 update.id(),
                 update.number());
         transaction.require().beforeCommit(() -> {
-            boolean unused = transaction.requireWithCommit(
+            transaction.requireWithCommit(
                     confirmation, CallersTransaction.Planning.CACHED, 1, () -> new TransactionAbortedException(""));
         });
     }
@@ -190,15 +196,15 @@ public final class HighWaterMarks {
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         template.setTimeout((int) timeout.toSeconds());
         template.executeWithoutResult(status -> {
-            HighWaterMarkUpdate unused = raise(key, number, errorPrefix);
+            raise(key, number, errorPrefix);
         });
     }
 
-    public TableFormat format(JdbcTemplate jdbc) {
+    public TableFormat format(Session jdbc) {
         return format(jdbc, table());
     }
 
-    private TableFormat format(JdbcTemplate jdbc, String table) {
+    private TableFormat format(Session jdbc, String table) {
         TableFormat tableFormat = format;
         if (tableFormat == null) {
             tableFormat = TableFormat.of(jdbc, table, layout.application());

@@ -1,15 +1,16 @@
 package io.coordination.jdbc.internal.fence;
 
-import io.coordination.jdbc.DedicatedConnections;
 import io.coordination.jdbc.FenceTable;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.GenericDialect;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.MissingTableException;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.transaction.FenceStore;
@@ -36,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Fences transactions in the application's database with {@link FenceRows}. A transaction that may run in another
@@ -56,74 +56,76 @@ public final class JdbcFenceStore implements FenceStore {
     private static final int MAX_RAISED_LEASES = 100;
 
     /** @param rows null if the database is not supported, or is the default of a router and has no table */
-    private record Database(@Nullable FenceRows rows, boolean raisesAhead) {}
+    private record Setup(@Nullable FenceRows rows, boolean raisesAhead) {}
 
     /** The connections to the application's database, or to the default database of its router. */
     private record Home(
-            DedicatedConnections connections,
-            AutoCommitRunner runner,
-            CallersTransaction statements,
-            boolean isRouted) {}
+            OwnConnections connections, Database outside, CallersTransaction statements, boolean isRouted) {}
 
     private final FenceTable table;
-    private final FeatureTables tables;
+    private final TableSet tables;
 
     private final @Nullable Home home;
     private final RequestBatcher<List<Lease>, List<Lease>> raises;
 
-    /** Reads on a worker, because the calling thread may have chosen a tenant. */
-    private final RequestBatcher<Home, Database> databaseReads;
+    /** Concurrent callers share one read. */
+    private final RequestBatcher<Home, Setup> setupReads;
 
-    private volatile @Nullable Database database;
+    private volatile @Nullable Setup setup;
 
     /** By physical connection, because tenants may share a URL but not their privileges. */
     private final Map<Connection, Boolean> reachesTable = Collections.synchronizedMap(new WeakHashMap<>());
 
     public JdbcFenceStore(@Nullable DataSource dataSource, FenceTable table) {
         this.table = table;
-        this.tables = new FeatureTables(table.name(), FenceTable.DEFAULT_NAME);
+        this.tables = new TableSet(Feature.FENCE, table.name());
 
         DataSource target = KnownDataSources.defaultTarget(dataSource);
         if (dataSource == null || target == null) {
             home = null;
         } else {
-            DedicatedConnections connections = DedicatedConnections.forFences(target, table);
+            // Without connections of their own, fenced locks only cost a round trip more
+            OwnConnections connections = new OwnConnections(
+                    target,
+                    table.name(),
+                    dialect -> null,
+                    reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
             home = new Home(
                     connections,
-                    new AutoCommitRunner(connections, TIMEOUT, tables),
+                    new Database(connections, TIMEOUT, tables),
                     new CallersTransaction(dataSource, tables),
                     KnownDataSources.isRouted(dataSource));
         }
         Executor workers = Workers.onDemand("coordination-fences");
         raises = new RequestBatcher<>(workers, BATCH_SIZE, this::raiseAll);
-        databaseReads = new RequestBatcher<>(workers, Integer.MAX_VALUE, batch -> {
-            Database found = readDatabase(batch.get(0));
+        setupReads = new RequestBatcher<>(workers, Integer.MAX_VALUE, batch -> {
+            Setup found = readSetup(batch.get(0));
             return request -> found;
         });
     }
 
-    private Database database(Home known) {
-        Database found = database;
+    private Setup setup(Home known) {
+        Setup found = setup;
         try {
-            return found == null ? databaseReads.send(known) : found;
+            return found == null ? setupReads.send(known) : found;
         } catch (DataAccessException failure) {
-            if (known.isRouted() && SqlErrors.isTableUnusable(failure)) {
-                Database withoutTable = new Database(null, false);
-                database = withoutTable;
+            if (known.isRouted() && failure instanceof MissingTableException) {
+                Setup withoutTable = new Setup(null, false);
+                setup = withoutTable;
                 return withoutTable;
             }
             throw tables.translateFailure(failure, "A fenced lock needs the table of the fencing guard, but ");
         }
     }
 
-    private Database readDatabase(Home known) {
-        Database found = database;
+    private Setup readSetup(Home known) {
+        Setup found = setup;
         if (found != null) {
             return found;
         }
-        found = known.runner().run(jdbc -> {
-            if (Dialect.of(jdbc) instanceof GenericDialect) {
-                return new Database(null, false);
+        found = known.outside().call(jdbc -> {
+            if (!jdbc.dialect().isSupported()) {
+                return new Setup(null, false);
             }
             FenceRows rows = FenceRows.read(jdbc, table);
             if (!rows.hasUsedAt()) {
@@ -133,21 +135,21 @@ public final class JdbcFenceStore implements FenceStore {
                         table.name());
             }
             // Callers may hold all connections of the pool while they wait, so a batch needs connections of its own
-            return new Database(
+            return new Setup(
                     rows,
                     !known.isRouted()
                             && rows.format().dialect().canPipeline(jdbc)
                             && Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
-                                    known.connections().isUsable())));
+                                    known.connections().bypassesPool())));
         });
-        database = found;
+        setup = found;
         return found;
     }
 
     @Override
     public boolean prepare() {
         try {
-            return home == null || database(home).rows() != null || home.isRouted();
+            return home == null || setup(home).rows() != null || home.isRouted();
         } catch (DataAccessException unavailable) {
             log.debug("The database of fenced locks does not respond yet", unavailable);
             return true;
@@ -156,7 +158,7 @@ public final class JdbcFenceStore implements FenceStore {
 
     @Override
     public List<Lease> raise(List<Lease> leases) {
-        Database known = database;
+        Setup known = setup;
         return known != null && known.raisesAhead() && leases.size() <= MAX_RAISED_LEASES
                 ? raises.send(leases)
                 : List.of();
@@ -175,12 +177,12 @@ public final class JdbcFenceStore implements FenceStore {
         }
     }
 
-    private <T> Optional<T> runOutside(BiFunction<FenceRows, JdbcTemplate, T> statements) {
-        Database known = database;
+    private <T> Optional<T> runOutside(BiFunction<FenceRows, Session, T> statements) {
+        Setup known = setup;
         FenceRows rows = known == null ? null : known.rows();
         return home == null || rows == null
                 ? Optional.empty()
-                : Optional.of(home.runner().run(jdbc -> statements.apply(rows, jdbc)));
+                : Optional.of(home.outside().call(jdbc -> statements.apply(rows, jdbc)));
     }
 
     @Override
@@ -216,7 +218,7 @@ public final class JdbcFenceStore implements FenceStore {
         if (known == null || known.statements().find() != transaction) {
             return null;
         }
-        if (database == null) {
+        if (setup == null) {
             // Callers that wait for this lock may hold all connections of the pool
             known.statements()
                     .runInside(jdbc -> jdbc.execute((Connection borrowed) -> {
@@ -224,12 +226,11 @@ public final class JdbcFenceStore implements FenceStore {
                         return borrowed;
                     }));
         }
-        return database(known).rows();
+        return setup(known).rows();
     }
 
     private static boolean isKnownDatabase(Home known, FenceRows rows) {
-        return !known.isRouted()
-                && rows.url().equals(known.statements().runInside(jdbc -> jdbc.execute(DedicatedConnections::urlOf)));
+        return !known.isRouted() && rows.url().equals(known.statements().runInside(Session::url));
     }
 
     @Override
@@ -264,7 +265,7 @@ public final class JdbcFenceStore implements FenceStore {
         Boolean reaches = reachesTable.get(physical);
         if (reaches == null) {
             reaches = statements.runInside(jdbc -> {
-                Dialect dialect = Dialect.of(jdbc);
+                Dialect dialect = jdbc.dialect();
                 return dialect.equals(rows.format().dialect())
                         && dialect.reachesTable(jdbc, rows.table(), rows.catalog());
             });
@@ -299,8 +300,10 @@ public final class JdbcFenceStore implements FenceStore {
 
     @Override
     public void sweep() {
-        while (runOutside(FenceRows::sweep).orElse(false)) {
-            log.debug("Deleted a batch of unused rows of fenced locks");
+        Setup known = setup;
+        FenceRows rows = known == null ? null : known.rows();
+        if (home != null && rows != null) {
+            rows.sweep(home.outside());
         }
     }
 

@@ -1,19 +1,17 @@
 package io.coordination.jdbc.internal.inbox;
 
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.GenericDialect;
 import io.coordination.jdbc.internal.fence.HighWaterMarks;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Sql;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Tracks when each inbox row was last used. Each timestamp is stored as an extra row in the same table, so applications
@@ -82,30 +80,10 @@ public final class LastUseRows {
      * case, the other methods must not be called.
      */
     public @Nullable TableFormat format() {
-        if (format == null && inbox.runOutsideTransaction(this::isUsable)) {
+        if (format == null && inbox.hasTable()) {
             format = inbox.runOutsideTransaction(inbox::format);
         }
         return format;
-    }
-
-    /** Checks the catalog instead of querying the table, because servers and drivers log failed statements. */
-    private boolean isUsable(JdbcTemplate jdbc) {
-        return !(Dialect.of(jdbc) instanceof GenericDialect) && Boolean.TRUE.equals(jdbc.execute(this::hasTable));
-    }
-
-    private boolean hasTable(Connection connection) throws SQLException {
-        int dot = table.indexOf('.');
-        String name = table.substring(dot + 1);
-        // In MariaDB and MySQL the part before the dot is the catalog
-        String catalog = dot < 0 ? connection.getCatalog() : null;
-        for (String storedName : List.of(name, name.toLowerCase(Locale.ROOT), name.toUpperCase(Locale.ROOT))) {
-            try (ResultSet tables = connection.getMetaData().getTables(catalog, null, storedName, null)) {
-                if (tables.next()) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     /** Records the current time as the last use of an inbox row. Returns false if the row does not exist. */
@@ -117,7 +95,7 @@ public final class LastUseRows {
             if (numbers.isEmpty()) {
                 return false;
             }
-            String now = Dialect.of(jdbc).now();
+            String now = jdbc.dialect().now();
             String state = kind + "/" + numbers.get(0);
             // Always increase the timestamp, because some drivers do not count unchanged rows
             String update = "update " + table + " set sender = ?, last_number = greatest(last_number + 1, " + now
@@ -129,16 +107,16 @@ public final class LastUseRows {
     }
 
     public void forEachWithReceiver(String receiver, Consumer<LastUse> action) {
-        forEach(new Sql("r.receiver = ?", receiver), action);
+        forEach(dialect -> new Sql("r.receiver = ?", receiver), action);
     }
 
     public void forEachOlderThan(Duration age, Consumer<LastUse> action) {
-        String now = inbox.runOutsideTransaction(Dialect::of).now();
-        forEach(new Sql("u.last_number < " + now + " - ?", Sql.toMicros(age)), action);
+        forEach(dialect -> new Sql("u.last_number < " + dialect.now() + " - ?", Sql.toMicros(age)), action);
     }
 
     /** Passes each matching last-use record to the action. Reads in pages, without locking rows. */
-    private void forEach(Sql condition, Consumer<LastUse> action) {
+    private void forEach(Function<Dialect, Sql> condition, Consumer<LastUse> action) {
+        Dialect dialect = inbox.runOutsideTransaction(Session::dialect);
         for (String after = scope + 0; ; ) {
             Sql select = new Sql(
                             "select u.id, u.last_number, u.sender, r.id, r.receiver, r.sender, r.last_number from "
@@ -146,8 +124,8 @@ public final class LastUseRows {
                                     + " r on r.id = u.subscriber where u.id > ? and u.id < ? and ",
                             after,
                             scope + 9)
-                    .add(condition)
-                    .add(" order by u.id limit " + PAGE_SIZE);
+                    .add(condition.apply(dialect))
+                    .add(" order by u.id" + dialect.limit(PAGE_SIZE));
             List<LastUse> page = inbox.runOutsideTransaction(
                     jdbc -> jdbc.query(select.text(), (row, index) -> mapRow(row), select.values()));
             page.forEach(action);
@@ -173,7 +151,7 @@ public final class LastUseRows {
     public void delete(LastUse lastUse) {
         InboxRow row = lastUse.row();
         if (delete(lastUse.id(), lastUse.time()) && row != null) {
-            boolean unused = delete(row.id(), row.number());
+            delete(row.id(), row.number());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.coordination.jdbc.internal.journal;
 
-import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
@@ -34,7 +34,7 @@ public record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     public void renew(String owner, Duration lease) {
-        boolean unused = tables.runSeparately(Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> {
+        tables.runSeparately(Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> {
             Sql expiry = new Sql(statements.dialect.now() + " + ?", Sql.toMicros(lease));
             AtomicInteger renewed = statements.count(new Sql("update " + tables.owner + " set expires_at = ")
                     .add(expiry)
@@ -86,7 +86,7 @@ public record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     public void write(List<Change> changes) {
-        boolean unused = tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+        tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
             Dialect dialect = statements.dialect;
             String closeAssignments =
                     "state = 'CLOSED', owner = '', problem = '', arguments = '', due_at = " + dialect.now() + " + ?";
@@ -154,17 +154,17 @@ public record JournalChanges(JournalTables tables, Duration retention) {
                                         + " where scope_id = ? and state = 'CLOSED' and due_at < ",
                                 scope)
                         .add(dialect.statementTime())
-                        .add(" order by scope_id, state, due_at limit " + CHUNK_SIZE),
+                        .add(" order by scope_id, state, due_at" + dialect.limit(CHUNK_SIZE)),
                 DurableTables::mapString);
         List<String> expiredOwners = tables.query(
                 Purpose.OTHER,
                 dialect -> new Sql(
-                        "select id from " + tables.owner + " where expires_at < " + dialect.now() + " - ? limit "
-                                + CHUNK_SIZE,
+                        "select id from " + tables.owner + " where expires_at < " + dialect.now() + " - ?"
+                                + dialect.limit(CHUNK_SIZE),
                         Sql.toMicros(Duration.ofHours(1))),
                 DurableTables::mapString);
         if (!expiredSteps.isEmpty() || !expiredOwners.isEmpty()) {
-            boolean unused = tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+            tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
                 deleteSteps(statements, expiredSteps.stream().sorted().toList());
                 delete(statements, tables.owner, expiredOwners);
                 return true;

@@ -1,8 +1,8 @@
 package io.coordination.jdbc.internal.journal;
 
-import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
-import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.journal.End;
@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Inserts the intents (the start records of steps) and the end records of the journal. Their unique keys resolve races
@@ -71,7 +70,8 @@ public record JournalInserts(JournalTables tables) {
         try {
             for (List<List<Object>> chunk : JournalChanges.partition(locks)) {
                 statements.execute(JournalTables.buildInsert(
-                        statements.dialect, tables.lock + " (id, scope_id, lock_id, root_id, lock_name)", chunk));
+                                statements.dialect, tables.lock + " (id, scope_id, lock_id, root_id, lock_name)", chunk)
+                        .add(statements.dialect.ignoreDuplicateClause()));
             }
         } catch (DuplicateKeyException duplicate) {
             // An earlier call has already committed this intent with all its locks
@@ -111,26 +111,17 @@ public record JournalInserts(JournalTables tables) {
      * exception on timeout.
      */
     public void awaitEnd(String stepId) {
-        boolean unused = tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
-            try {
-                statements.execute(JournalTables.buildInsert(
-                        statements.dialect, endTable(), List.of(List.of(stepId, "PROBE", "", ""))));
-            } catch (DuplicateKeyException alreadyEnded) {
-                return false;
-            }
+        tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+            statements.insertIfAbsent(JournalTables.buildInsert(
+                    statements.dialect, endTable(), List.of(List.of(stepId, "PROBE", "", ""))));
             statements.execute(new Sql("delete from " + tables.end + " where id = ? and outcome = 'PROBE'", stepId));
             return true;
         });
     }
 
     /** Inserts the end record in the given transaction. Returns false if the step already has one. */
-    boolean insertEndInTransaction(JdbcTemplate transaction, End end) {
-        try {
-            Sql insert = buildEndInsert(end).add(Dialect.of(transaction).ignoreDuplicateClause());
-            return transaction.update(insert.text(), insert.values()) == 1;
-        } catch (DuplicateKeyException alreadyEnded) {
-            return false;
-        }
+    boolean insertEndInTransaction(Session transaction, End end) {
+        return transaction.dialect().insertIfAbsent(transaction, buildEndInsert(end)) == 1;
     }
 
     /** Returns an insert for a caller's connection, which fails if the step already has an end record. */
@@ -174,14 +165,10 @@ public record JournalInserts(JournalTables tables) {
     }
 
     private static boolean tryInsertAll(Statements statements, String tableWithColumns, List<List<Object>> rows) {
-        try {
-            AtomicInteger inserted =
-                    statements.count(JournalTables.buildInsert(statements.dialect, tableWithColumns, rows));
-            statements.send();
-            return inserted.get() == rows.size();
-        } catch (DuplicateKeyException duplicate) {
-            return false;
-        }
+        AtomicInteger inserted =
+                statements.insertIfAbsent(JournalTables.buildInsert(statements.dialect, tableWithColumns, rows));
+        statements.send();
+        return inserted.get() == rows.size();
     }
 
     private static <V> Map<String, V> toMap(List<Map.Entry<String, V>> entries) {

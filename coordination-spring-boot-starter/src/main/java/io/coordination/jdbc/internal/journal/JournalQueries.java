@@ -1,6 +1,6 @@
 package io.coordination.jdbc.internal.journal;
 
-import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.sql.Sql;
@@ -68,8 +68,8 @@ public record JournalQueries(JournalTables tables) {
                 dialect -> buildStepQuery(
                         dialect,
                         "s.scope_id = ? and s.state = 'NESTED' and coalesce((select r.state from " + tables.step
-                                + " r where r.id = concat(left(s.id, 32), '000000')), 'CLOSED') = 'CLOSED' limit "
-                                + PAGE_SIZE,
+                                + " r where r.id = concat(left(s.id, 32), '000000')), 'CLOSED') = 'CLOSED'"
+                                + dialect.limit(PAGE_SIZE),
                         tables.rows.scope),
                 JournalRows::mapStoredStep);
     }
@@ -117,7 +117,7 @@ public record JournalQueries(JournalTables tables) {
                                         + " and concat(s.id, '') > ? and s.owner not in (select o.id from "
                                         + tables.owner
                                         + " o where o.id <> ? and o.expires_at > " + dialect.now()
-                                        + ") order by concat(s.id, '') limit ?",
+                                        + ") order by concat(s.id, '')" + dialect.limit("?"),
                                 tables.rows.scope,
                                 state.name(),
                                 after,
@@ -133,7 +133,8 @@ public record JournalQueries(JournalTables tables) {
         List<Journal.Statistics> statistics = tables.runSeparately(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
             List<String> names = statements.query(
                     new Sql(
-                            "select distinct lock_name from " + tables.lock + " where scope_id = ? limit " + PAGE_SIZE,
+                            "select distinct lock_name from " + tables.lock + " where scope_id = ?"
+                                    + statements.dialect.limit(PAGE_SIZE),
                             scope),
                     (row, index) -> JournalRows.unescape(row.getString(1)));
             return statements.query(
@@ -157,7 +158,7 @@ public record JournalQueries(JournalTables tables) {
                         dialect -> new Sql(
                                 "select name, count(*) from " + tables.step + " where " + OPEN_CONDITION
                                         + " and owner not in (select id from " + tables.owner + " where expires_at > "
-                                        + dialect.now() + ") group by name limit " + PAGE_SIZE,
+                                        + dialect.now() + ") group by name" + dialect.limit(PAGE_SIZE),
                                 tables.rows.scope),
                         (row, index) -> Map.entry(JournalRows.unescape(row.getString(1)), row.getLong(2)))
                 .stream()
@@ -169,7 +170,7 @@ public record JournalQueries(JournalTables tables) {
                 Purpose.OTHER,
                 dialect -> new Sql(
                         "select id from " + tables.step + " where " + OPEN_CONDITION
-                                + " and problem <> '' order by started_at, id limit ?",
+                                + " and problem <> '' order by started_at, id" + dialect.limit("?"),
                         tables.rows.scope,
                         limit),
                 DurableTables::mapString);

@@ -1,16 +1,20 @@
 package io.coordination.jdbc.internal.journal;
 
 import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.PoolState;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.journal.End;
 import io.coordination.journal.Journal;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The calling thread's transaction, as seen by the journal. */
 public final class JournalTransaction implements Journal.Transaction {
@@ -19,7 +23,7 @@ public final class JournalTransaction implements Journal.Transaction {
     private final CallersTransaction statements;
     private final JournalInserts inserts;
     private final boolean isOnDataSource;
-    private final Predicate<JdbcTemplate> reachesJournal;
+    private final Predicate<Session> reachesJournal;
     private final TransactionOutcome outcome;
 
     private JournalTransaction(
@@ -27,7 +31,7 @@ public final class JournalTransaction implements Journal.Transaction {
             boolean isOnDataSource,
             CallersTransaction statements,
             JournalInserts inserts,
-            Predicate<JdbcTemplate> reachesJournal) {
+            Predicate<Session> reachesJournal) {
         this.transaction = transaction;
         this.isOnDataSource = isOnDataSource;
         this.reachesJournal = reachesJournal;
@@ -38,7 +42,7 @@ public final class JournalTransaction implements Journal.Transaction {
 
     /** Returns the current thread's transaction, or null if none is open. */
     public static @Nullable JournalTransaction current(
-            CallersTransaction statements, JournalInserts inserts, Predicate<JdbcTemplate> reachesJournal) {
+            CallersTransaction statements, JournalInserts inserts, Predicate<Session> reachesJournal) {
         ThreadTransaction innermost = ThreadTransaction.open();
         if (innermost == null) {
             return null;
@@ -52,6 +56,13 @@ public final class JournalTransaction implements Journal.Transaction {
     @Override
     public boolean canWrite() {
         return isOnDataSource && statements.runInside(reachesJournal::test);
+    }
+
+    @Override
+    public BooleanSupplier poolStarvationCheck() {
+        TransactionConnection connection = transaction.connection();
+        DataSource own = connection == null ? null : connection.dataSource();
+        return PoolState.starvationCheck(own == null ? statements.dataSource() : own);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.lock;
 
+import io.coordination.jdbc.internal.schema.MissingTableException;
 import io.coordination.lock.Resource;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -66,7 +67,9 @@ public final class FailureIsolation {
             Function<List<R>, List<A>> statements,
             DataAccessException failure,
             long deadline) {
-        if (failure instanceof CannotGetJdbcConnectionException || System.nanoTime() - deadline > 0) {
+        if (failure instanceof CannotGetJdbcConnectionException
+                || failure instanceof MissingTableException
+                || System.nanoTime() - deadline > 0) {
             throw failure;
         }
         if (failed.size() == 1) {

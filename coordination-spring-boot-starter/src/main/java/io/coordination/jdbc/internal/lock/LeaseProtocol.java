@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.lock;
 
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.lock.WaiterRows.Waiter;
 import io.coordination.jdbc.internal.sql.Claim;
 import io.coordination.jdbc.internal.sql.LeaseRow;
@@ -23,7 +24,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
-import org.springframework.jdbc.core.JdbcOperations;
 
 /**
  * Runs the sequence of statements that acquires, renews or releases a batch of leases. A ticket identifies one
@@ -62,7 +62,7 @@ public final class LeaseProtocol {
         return rows;
     }
 
-    public List<AcquireAnswer> acquire(JdbcOperations jdbc, List<LeaseRequest> requests, Set<WakeUp> wakeUps) {
+    public List<AcquireAnswer> acquire(Session jdbc, List<LeaseRequest> requests, Set<WakeUp> wakeUps) {
         List<Claim> claims = requests.stream().map(rows::claim).toList();
         Map<String, LeaseRow> rowsById = rows.tryAcquire(jdbc, claims);
         List<AcquireAnswer> responses = new ArrayList<>();
@@ -109,7 +109,7 @@ public final class LeaseProtocol {
         return responses;
     }
 
-    public AcquireAnswer.@Nullable Granted reacquire(JdbcOperations jdbc, Ticket released, LeaseRequest request) {
+    public AcquireAnswer.@Nullable Granted reacquire(Session jdbc, Ticket released, LeaseRequest request) {
         Claim claim = rows.claim(request);
         LeaseRow row = rows.reacquire(jdbc, released, claim)
                 ? rows.read(jdbc, List.of(claim.id())).get(claim.id())
@@ -117,7 +117,7 @@ public final class LeaseProtocol {
         return row != null && row.owner().equals(claim.owner()) ? toGrant(request, row) : null;
     }
 
-    public List<RenewAnswer> renew(JdbcOperations jdbc, List<LeaseRequest> requests) {
+    public List<RenewAnswer> renew(Session jdbc, List<LeaseRequest> requests) {
         List<Claim> claims = requests.stream().map(rows::claim).toList();
         rows.renew(jdbc, claims);
         // Read the rows back, because some drivers do not count rows that an update leaves unchanged
@@ -134,7 +134,7 @@ public final class LeaseProtocol {
         return responses;
     }
 
-    public List<ReleaseAnswer> release(JdbcOperations jdbc, List<LeaseRelease> releases, Set<WakeUp> wakeUps) {
+    public List<ReleaseAnswer> release(Session jdbc, List<LeaseRelease> releases, Set<WakeUp> wakeUps) {
         Map<String, LeaseRelease> byId = new HashMap<>();
         releases.forEach(release -> byId.put(rows.id(release.resource()), release));
         List<Waiter> withdrawn = new ArrayList<>();
@@ -163,7 +163,7 @@ public final class LeaseProtocol {
     /**
      * Passes the released locks to their next waiters. Returns false if a row changed between the read and the write.
      */
-    private boolean handOver(JdbcOperations jdbc, Map<String, LeaseRelease> byId, Set<WakeUp> wakeUps) {
+    private boolean handOver(Session jdbc, Map<String, LeaseRelease> byId, Set<WakeUp> wakeUps) {
         Map<LeaseRow, LeaseRelease> pending = new HashMap<>();
         for (LeaseRow row : rows.read(jdbc, List.copyOf(byId.keySet())).values()) {
             LeaseRelease release = Objects.requireNonNull(byId.get(row.id()));
@@ -190,14 +190,14 @@ public final class LeaseProtocol {
         return handOvers.isEmpty() || rows.handOver(jdbc, handOvers) == handOvers.size();
     }
 
-    private void enqueue(JdbcOperations jdbc, List<Waiter> toEnqueue) {
+    private void enqueue(Session jdbc, List<Waiter> toEnqueue) {
         if (!toEnqueue.isEmpty()) {
             queued.addAll(toEnqueue);
             waiters.add(jdbc, toEnqueue);
         }
     }
 
-    private void dequeue(JdbcOperations jdbc, List<Waiter> toDequeue) {
+    private void dequeue(Session jdbc, List<Waiter> toDequeue) {
         if (!toDequeue.isEmpty()) {
             waiters.remove(jdbc, toDequeue);
             toDequeue.forEach(queued::remove);
@@ -205,7 +205,7 @@ public final class LeaseProtocol {
     }
 
     /** Clears the queues to drop all dead waiters. Live waiters are woken and rejoin with their original tickets. */
-    private void resetQueues(JdbcOperations jdbc, List<LeaseRow> locks) {
+    private void resetQueues(Session jdbc, List<LeaseRow> locks) {
         if (!locks.isEmpty()) {
             waiters.clear(jdbc, locks.stream().map(LeaseRow::id).toList());
             rows.clearWaiterFlags(jdbc, locks);

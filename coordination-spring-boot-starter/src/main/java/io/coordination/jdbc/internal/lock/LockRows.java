@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.lock;
 
 import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.schema.TableFormat;
@@ -27,7 +28,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.JdbcOperations;
 
 /**
  * The SQL statements for lock rows. Each handles any number of rows and is committed separately, so that a paused
@@ -51,9 +51,9 @@ public final class LockRows {
      * @param ticketMarker {@link LeaseRow#DECRYPTION_MARKER}, or empty
      * @throws IllegalStateException if locks are not supported on this database
      */
-    public LockRows(JdbcOperations jdbc, LockTable table, String ticketMarker) {
+    public LockRows(Session jdbc, LockTable table, String ticketMarker) {
         this.ticketMarker = ticketMarker;
-        this.dialect = Dialect.of(jdbc);
+        this.dialect = jdbc.dialect();
         dialect.requireLockSupport(jdbc);
         this.table = table.name();
         this.format = TableFormat.of(jdbc, table.name(), table.application());
@@ -87,7 +87,7 @@ public final class LockRows {
      * Attempts to acquire the claimed locks, and returns the resulting rows by id. Rows are locked in id order, so that
      * two batches cannot deadlock.
      */
-    Map<String, LeaseRow> tryAcquire(JdbcOperations jdbc, List<Claim> claims) {
+    Map<String, LeaseRow> tryAcquire(Session jdbc, List<Claim> claims) {
         return rowsById(dialect.take(
                 jdbc,
                 rules,
@@ -96,7 +96,7 @@ public final class LockRows {
 
     /** See {@link Dialect#searchPermits}. */
     @Nullable
-    List<FoundPermit> searchPermits(JdbcOperations jdbc, List<LeaseRequest> searches) {
+    List<FoundPermit> searchPermits(Session jdbc, List<LeaseRequest> searches) {
         return dialect.searchPermits(
                 jdbc, rules, searches.stream().map(this::toPermitClaim).toList());
     }
@@ -113,7 +113,7 @@ public final class LockRows {
      * Transfers a lease to another ticket of the same process. Succeeds only if the released ticket held the lease and
      * no other ticket was waiting.
      */
-    boolean reacquire(JdbcOperations jdbc, Ticket released, Claim claim) {
+    boolean reacquire(Session jdbc, Ticket released, Claim claim) {
         Sql update = new Sql(
                 update() + "owner = ?, ticket = ?, thread = ?, lease_until = " + now
                         + " + ?, token_base = greatest(token_base + 1, " + now
@@ -128,7 +128,7 @@ public final class LockRows {
     }
 
     /** Extends the leases that these claims still hold. */
-    void renew(JdbcOperations jdbc, List<Claim> claims) {
+    void renew(Session jdbc, List<Claim> claims) {
         // Keyed by lock and ticket, because one ticket may hold several permits, each with its own minimum hold time
         Map<String, Long> leases =
                 claims.stream().collect(Collectors.toMap(claim -> claim.id() + claim.owner(), Claim::lease, Math::max));
@@ -152,7 +152,7 @@ public final class LockRows {
     }
 
     /** Releases the leases that these tickets hold and that have no waiters. Returns the number of leases released. */
-    int releaseUncontended(JdbcOperations jdbc, List<String> ids, List<String> tickets) {
+    int releaseUncontended(Session jdbc, List<String> ids, List<String> tickets) {
         Sql update = new Sql(update() + "owner = '', lease_until = " + now)
                 .add(heldByCondition(ids, tickets))
                 .add(" and next_ticket = 0 and others_wait = 0");
@@ -171,7 +171,7 @@ public final class LockRows {
      * Applies each handover whose row is unchanged since it was read, and returns the number of rows updated. Only the
      * holder ever shortens a lease.
      */
-    int handOver(JdbcOperations jdbc, List<HandOver> handOvers) {
+    int handOver(Session jdbc, List<HandOver> handOvers) {
         Sql update = new Sql(update())
                 .add(buildAssignment(
                         "lease_until",
@@ -220,7 +220,7 @@ public final class LockRows {
     }
 
     /** Forces a concurrent release that has already read the queues of these locks to read them again. */
-    void markQueuesChanged(JdbcOperations jdbc, List<String> ids) {
+    void markQueuesChanged(Session jdbc, List<String> ids) {
         Sql update = new Sql(update() + "others_wait = " + LeaseRow.QUEUED + " + mod(others_wait + 1 - "
                 + LeaseRow.QUEUED + ", 1000000) where others_wait >= " + LeaseRow.QUEUED + " and ");
         dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
@@ -230,7 +230,7 @@ public final class LockRows {
      * Clears the waiter flags of the given rows. The caller must then wake all waiters of these locks. Skips rows that
      * an instance running release 0.1 or 0.2 has marked since they were read.
      */
-    void clearWaiterFlags(JdbcOperations jdbc, List<LeaseRow> read) {
+    void clearWaiterFlags(Session jdbc, List<LeaseRow> read) {
         read.stream()
                 .collect(Collectors.groupingBy(
                         LeaseRow::waiterState, Collectors.mapping(LeaseRow::id, Collectors.toList())))
@@ -241,7 +241,7 @@ public final class LockRows {
     }
 
     /** Returns the existing rows of the given locks, using one statement per thousand locks. */
-    public Map<Resource, LeaseRow> readLocks(JdbcOperations jdbc, List<Resource> locks) {
+    public Map<Resource, LeaseRow> readLocks(Session jdbc, List<Resource> locks) {
         Map<Resource, LeaseRow> found = new HashMap<>();
         for (int from = 0; from < locks.size(); from += LeaseBatches.MAXIMUM_SIZE) {
             Map<String, Resource> rowsById =
@@ -252,12 +252,12 @@ public final class LockRows {
         return found;
     }
 
-    public Map<String, LeaseRow> read(JdbcOperations jdbc, List<String> ids) {
+    public Map<String, LeaseRow> read(Session jdbc, List<String> ids) {
         return read(jdbc, dialect.in("id", ids));
     }
 
     /** @param condition a condition on the id column */
-    Map<String, LeaseRow> read(JdbcOperations jdbc, Sql condition) {
+    Map<String, LeaseRow> read(Session jdbc, Sql condition) {
         Sql select = new Sql(
                         "select " + LeaseRow.columns(now) + " from " + dialect.tableReferenceById(table) + " where ")
                 .add(condition);
@@ -265,37 +265,25 @@ public final class LockRows {
     }
 
     /** Returns the ids of the rows that another transaction has locked, without waiting for that transaction. */
-    public Set<String> blockedIds(JdbcOperations jdbc, List<String> ids) {
+    public Set<String> blockedIds(Session jdbc, List<String> ids) {
         Set<String> blockedIds = new HashSet<>(read(jdbc, ids).keySet());
         Sql select = new Sql("select id from " + dialect.tableReferenceById(table) + " where ")
                 .add(dialect.in("id", ids))
-                .add(" for update skip locked");
+                .add(dialect.forUpdateSkipLocked());
         dialect.query(jdbc, select, (row, number) -> row.getString(1)).forEach(blockedIds::remove);
         return blockedIds;
     }
 
-    void delete(JdbcOperations jdbc, List<String> ids) {
+    void delete(Session jdbc, List<String> ids) {
         dialect.update(jdbc, deleteStatement(ids), Commit.MAY_BE_LOST);
     }
 
-    /**
-     * Finds the rows of locks that have not been held for the given duration. Takes no row locks, so it never blocks a
-     * caller.
-     */
-    public List<String> findUnused(JdbcOperations jdbc, Duration age, int limit) {
-        Sql select = new Sql("select id from " + table + " where ")
-                .add(unusedCondition(age))
-                .add(" limit " + limit);
-        return jdbc.query(select.text(), (row, number) -> row.getString(1), select.values());
-    }
-
-    public int deleteIfUnused(JdbcOperations jdbc, List<String> ids, Duration age) {
-        return dialect.update(jdbc, deleteStatement(ids).add(" and ").add(unusedCondition(age)), Commit.MAY_BE_LOST);
-    }
-
-    private Sql unusedCondition(Duration age) {
+    /** Returns the condition for the rows of locks that have not been held for the given duration. */
+    public static Sql unusedCondition(Dialect dialect, Duration age) {
         return new Sql(
-                "lease_until < " + now + " - ? and token_base < " + now + " - ?", Sql.toMicros(age), Sql.toMicros(age));
+                "lease_until < " + dialect.now() + " - ? and token_base < " + dialect.now() + " - ?",
+                Sql.toMicros(age),
+                Sql.toMicros(age));
     }
 
     private Sql deleteStatement(List<String> ids) {

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.lock;
 
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.sql.FoundPermit;
 import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.lock.AcquireAnswer;
@@ -21,14 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.JdbcOperations;
 
 /**
  * Handles a batch of lease requests, some of which {@linkplain LeaseRequest#permit() search for a free permit}.
  * PostgreSQL finds and acquires permits in one statement; other databases read the permit rows first. A search that
  * loses its permit to a concurrent search is retried.
  */
-public record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wakeUps) {
+public record PermitSearch(LeaseProtocol protocol, Session jdbc, Set<WakeUp> wakeUps) {
 
     private static final int MAX_ATTEMPTS = 4;
 

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.lock;
 
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Claim;
 import io.coordination.jdbc.internal.sql.LeaseRow;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.springframework.jdbc.core.JdbcOperations;
 
 /**
  * Stores the queues of locks that more than one instance is waiting for. Each waiting {@link Ticket} has a row in the
@@ -34,7 +34,7 @@ record WaiterRows(LockRows rows) {
         }
     }
 
-    void add(JdbcOperations jdbc, List<Waiter> waiters) {
+    void add(Session jdbc, List<Waiter> waiters) {
         List<Claim> claims = waiters.stream()
                 .map(waiter -> new Claim(
                         waiter.id(),
@@ -48,12 +48,12 @@ record WaiterRows(LockRows rows) {
         rows.tryAcquire(jdbc, claims);
     }
 
-    void remove(JdbcOperations jdbc, List<Waiter> waiters) {
+    void remove(Session jdbc, List<Waiter> waiters) {
         rows.delete(jdbc, waiters.stream().map(Waiter::id).toList());
     }
 
     /** Returns the waiting tickets for each of the given locks. */
-    Function<String, List<String>> readQueues(JdbcOperations jdbc, List<String> lockIds) {
+    Function<String, List<String>> readQueues(Session jdbc, List<String> lockIds) {
         Map<String, List<String>> byPrefix = read(jdbc, lockIds).stream()
                 .collect(Collectors.groupingBy(
                         row -> row.id().substring(0, LOCK_ID_DIGITS + 1),
@@ -61,14 +61,14 @@ record WaiterRows(LockRows rows) {
         return lock -> byPrefix.getOrDefault(prefix(lock), List.of());
     }
 
-    void clear(JdbcOperations jdbc, List<String> lockIds) {
+    void clear(Session jdbc, List<String> lockIds) {
         List<String> ids = read(jdbc, lockIds).stream().map(LeaseRow::id).toList();
         if (!ids.isEmpty()) {
             rows.delete(jdbc, ids);
         }
     }
 
-    private Collection<LeaseRow> read(JdbcOperations jdbc, List<String> lockIds) {
+    private Collection<LeaseRow> read(Session jdbc, List<String> lockIds) {
         return lockIds.isEmpty()
                 ? List.of()
                 : rows.read(

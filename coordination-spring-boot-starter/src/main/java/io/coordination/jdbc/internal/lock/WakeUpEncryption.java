@@ -1,7 +1,7 @@
 package io.coordination.jdbc.internal.lock;
 
 import io.coordination.jdbc.LockTable;
-import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.sql.TakeRules;
 import io.coordination.lock.SharedWakeUps;
 import java.util.List;
@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
-import org.springframework.jdbc.core.JdbcOperations;
 
 /**
  * Encrypts wake-ups to hide them from database roles that may not read the lock table, because PostgreSQL delivers
@@ -47,7 +46,7 @@ public final class WakeUpEncryption {
         return encryption;
     }
 
-    public void readKeyIfNeeded(JdbcOperations jdbc) {
+    public void readKeyIfNeeded(Session jdbc) {
         if (cipher == null) {
             cipher = new WakeUpCipher(readOrCreateKey(jdbc));
         } else if (keyMayBeOutdated && System.nanoTime() - nextRereadAt >= 0) {
@@ -77,13 +76,13 @@ public final class WakeUpEncryption {
         return text;
     }
 
-    private String readOrCreateKey(JdbcOperations jdbc) {
+    private String readOrCreateKey(Session jdbc) {
         List<String> keys = readKey(jdbc);
         if (keys.isEmpty()) {
             // The maximum fencing token base prevents the cleanup of all starter versions from deleting the row
             jdbc.update(
                     "insert into " + table + " (" + TakeRules.COLUMNS + ") values (?, ?, ?, '', 0, '', ?, 0, '', 0, 0)"
-                            + Dialect.of(jdbc).ignoreDuplicateClause(),
+                            + jdbc.dialect().ignoreDuplicateClause(),
                     KEY_ROW_ID,
                     KEY_ROW_ID,
                     WakeUpCipher.newKey(),
@@ -97,7 +96,7 @@ public final class WakeUpEncryption {
         return keys.get(0);
     }
 
-    private List<String> readKey(JdbcOperations jdbc) {
+    private List<String> readKey(Session jdbc) {
         return jdbc.query(
                 "select lock_key from " + table + " where id = ?", (row, number) -> row.getString(1), KEY_ROW_ID);
     }

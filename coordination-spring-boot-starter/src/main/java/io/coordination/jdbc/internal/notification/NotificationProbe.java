@@ -1,6 +1,6 @@
 package io.coordination.jdbc.internal.notification;
 
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.Database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -26,7 +26,7 @@ public final class NotificationProbe {
     /** Limits retries, because PgBouncer logs every notification it drops. */
     private static final long RETRY_DELAY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final AutoCommitRunner runner;
+    private final Database database;
     private final String channel;
     private final Consumer<PGNotification> otherNotificationHandler;
     private long sentCount;
@@ -34,9 +34,8 @@ public final class NotificationProbe {
     private long lastProbeNanos;
 
     /** @param otherNotificationHandler receives the notifications that arrive on other channels during a probe */
-    public NotificationProbe(
-            AutoCommitRunner runner, String address, Consumer<PGNotification> otherNotificationHandler) {
-        this.runner = runner;
+    public NotificationProbe(Database database, String address, Consumer<PGNotification> otherNotificationHandler) {
+        this.database = database;
         this.channel = "coordination_probe_" + address;
         this.otherNotificationHandler = otherNotificationHandler;
     }
@@ -74,7 +73,7 @@ public final class NotificationProbe {
     private void send() throws SQLException {
         String payload = Long.toString(++sentCount);
         try {
-            Object unused = runner.run(jdbc -> jdbc.queryForList("select pg_notify(?, ?)", channel, payload));
+            database.call(jdbc -> jdbc.queryForList("select pg_notify(?, ?)", channel, payload));
         } catch (DataAccessException failure) {
             throw failure.getCause() instanceof SQLException cause ? cause : new SQLException(failure);
         }

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.notification;
 
+import io.coordination.jdbc.internal.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -60,13 +61,9 @@ public final class NotificationStatus {
         recordResult(false);
     }
 
-    /**
-     * A lost connection (SQL state class 08) or a shutdown (class 57) does not indicate a problem with notifications.
-     * Any other state means that the server rejected them.
-     */
+    /** A lost connection or a shutdown does not indicate a problem with notifications. Any other error does. */
     public void onFailure(SQLException failure) {
-        String state = failure.getSQLState();
-        if (state != null && !state.startsWith("08") && !state.startsWith("57")) {
+        if (failure.getSQLState() != null && !SqlErrors.isConnectionFailure(failure)) {
             markUnavailable(failure.toString());
         }
     }

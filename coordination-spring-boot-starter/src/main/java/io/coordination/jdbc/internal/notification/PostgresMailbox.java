@@ -2,7 +2,7 @@ package io.coordination.jdbc.internal.notification;
 
 import io.coordination.discovery.Mailbox;
 import io.coordination.jdbc.PostgresWakeUps;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.runtime.SecureNonces;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,14 +14,14 @@ import java.util.function.Consumer;
  */
 public final class PostgresMailbox implements Mailbox {
     private final String address = new SecureNonces().hex();
-    public final AutoCommitRunner database;
+    public final Database database;
 
     /** Set on every send. A response is then expected, so a lack of traffic suggests a broken connection. */
     public final AtomicBoolean hasSent = new AtomicBoolean();
 
     public volatile Consumer<String> receiver = packetText -> {};
 
-    public PostgresMailbox(AutoCommitRunner database) {
+    public PostgresMailbox(Database database) {
         this.database = database;
     }
 
@@ -45,7 +45,7 @@ public final class PostgresMailbox implements Mailbox {
         String[] channels =
                 packets.stream().map(packet -> channelName(packet.to())).toArray(String[]::new);
         String[] payloads = packets.stream().map(Packet::text).toArray(String[]::new);
-        Object unused = database.run(jdbc -> jdbc.queryForList(
+        database.call(jdbc -> jdbc.queryForList(
                 "select count(pg_notify(channel, packet)) from unnest(cast(? as text[]), cast(? as text[])) as packets(channel, packet)",
                 Long.class,
                 channels,

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.schema;
 
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import java.io.ByteArrayOutputStream;
@@ -14,8 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.support.rowset.ResultSetWrappingSqlRowSetMetaData;
 
@@ -42,25 +41,17 @@ public record TableFormat(Dialect dialect, String application, Charset charset) 
         }
     }
 
-    public static TableFormat of(JdbcOperations jdbc, String table, String application) {
-        Dialect dialect = Dialect.of(jdbc);
+    public static TableFormat of(Session jdbc, String table, String application) {
+        Dialect dialect = jdbc.dialect();
         boolean isShared = application.isEmpty() || !hasColumn(jdbc, table, "application");
-        return new TableFormat(dialect, isShared ? "" : application, charset(dialect.characterSet(jdbc, table)));
+        return new TableFormat(dialect, isShared ? "" : application, dialect.charset(jdbc, table));
     }
 
-    public static boolean hasColumn(JdbcOperations jdbc, String table, String column) {
+    public static boolean hasColumn(Session jdbc, String table, String column) {
         ResultSetExtractor<Boolean> extractor =
                 rows -> Arrays.stream(new ResultSetWrappingSqlRowSetMetaData(rows.getMetaData()).getColumnNames())
                         .anyMatch(column::equalsIgnoreCase);
         return Objects.requireNonNull(jdbc.query("select * from " + table + " where id = ''", extractor));
-    }
-
-    private static Charset charset(@Nullable String name) {
-        return switch (String.valueOf(name)) {
-            case "utf8mb4", "UTF8" -> StandardCharsets.UTF_8;
-            case "latin1", "LATIN1" -> StandardCharsets.ISO_8859_1;
-            default -> StandardCharsets.US_ASCII;
-        };
     }
 
     /**

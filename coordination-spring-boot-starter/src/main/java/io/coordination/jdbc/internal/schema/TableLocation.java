@@ -1,20 +1,17 @@
 package io.coordination.jdbc.internal.schema;
 
-import io.coordination.jdbc.DedicatedConnections;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
-import io.coordination.jdbc.internal.dialect.GenericDialect;
 import io.coordination.runtime.Workers;
 import java.sql.Connection;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * The database and the schema in which the starter's own threads find the tables of a feature. A caller's connection
@@ -34,7 +31,7 @@ public final class TableLocation {
 
     private final String table;
 
-    /** Reads on a worker, because the calling thread may have chosen a tenant. */
+    /** Concurrent callers share one read. */
     private final RequestBatcher<Boolean, Place> reads;
 
     /** By physical connection, which never changes its server, but may share its URL with other tenants. */
@@ -43,30 +40,30 @@ public final class TableLocation {
     private volatile @Nullable Place place;
 
     /** @param table one of the feature's tables, which share a schema */
-    public TableLocation(AutoCommitRunner runner, String table) {
+    public TableLocation(Database database, String table) {
         this.table = table;
         this.reads = new RequestBatcher<>(Workers.onDemand("coordination-tables"), Integer.MAX_VALUE, batch -> {
-            Place found = runner.run(this::readPlace);
+            Place found = database.call(this::readPlace);
             place = found;
             return request -> found;
         });
     }
 
-    private Place readPlace(JdbcTemplate jdbc) {
-        Dialect dialect = Dialect.of(jdbc);
+    private Place readPlace(Session jdbc) {
+        Dialect dialect = jdbc.dialect();
         jdbc.execute("select 1 from " + table + " where 1 = 0");
         String qualified = table.contains(".") ? table : dialect.qualify(jdbc, table);
         return new Place(
                 dialect,
-                urlOf(jdbc),
+                jdbc.url(),
                 serverOf(jdbc, dialect),
-                String.valueOf(jdbc.execute(Connection::getCatalog)),
+                jdbc.catalogName(),
                 qualified.substring(0, qualified.length() - table.length()));
     }
 
     /** Finds the tables ahead of the first caller, who may hold the last connection of the pool. */
     public void prepare() {
-        Place unused = place();
+        place();
     }
 
     private Place place() {
@@ -80,8 +77,8 @@ public final class TableLocation {
     }
 
     /** Whether a caller's connection reaches the tables. Leaves its transaction intact, and usually sends nothing. */
-    public boolean isReachedBy(JdbcTemplate caller) {
-        Connection physical = Objects.requireNonNull(caller.execute(DriverTransactionStatus::unwrap));
+    public boolean isReachedBy(Session caller) {
+        Connection physical = DriverTransactionStatus.unwrap(caller.connection());
         Check check = checks.get(physical);
         if (check == null || (!check.isReached() && System.nanoTime() - check.at() > RECHECK_AFTER_NANOS)) {
             // The second look reports a missing table, and notices a restarted server or a replaced pool
@@ -91,24 +88,20 @@ public final class TableLocation {
         return check.isReached();
     }
 
-    private boolean reaches(JdbcTemplate caller, Place own) {
-        return Dialect.of(caller).equals(own.dialect())
+    private boolean reaches(Session caller, Place own) {
+        return caller.dialect().equals(own.dialect())
                 && isSameServer(caller, own)
-                && (own.dialect() instanceof GenericDialect
+                && (!own.dialect().isSupported()
                         || own.dialect().reachesTable(caller, own.schemaPrefix() + table, own.catalog()));
     }
 
     /** One URL may lead to several servers of a cluster, and one server may have several URLs. */
-    private static boolean isSameServer(JdbcTemplate caller, Place own) {
-        return own.url().equals(urlOf(caller))
+    private static boolean isSameServer(Session caller, Place own) {
+        return own.url().equals(caller.url())
                 || (own.server() != null && own.server().equals(serverOf(caller, own.dialect())));
     }
 
-    private static String urlOf(JdbcTemplate jdbc) {
-        return String.valueOf(jdbc.execute(DedicatedConnections::urlOf));
-    }
-
-    private static @Nullable String serverOf(JdbcTemplate jdbc, Dialect dialect) {
+    private static @Nullable String serverOf(Session jdbc, Dialect dialect) {
         String query = dialect.serverIdentityQuery();
         return query == null ? null : jdbc.queryForObject(query, String.class);
     }

@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.schema;
 
 import io.coordination.jdbc.internal.dialect.Catalog;
+import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import io.coordination.runtime.LogText;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -44,7 +45,7 @@ public final class TableUpgrade {
         for (TableChange change : changes) {
             String table = tableNames.apply(change.table());
             try {
-                Optional<Catalog> catalog = Catalog.of(connection.getMetaData().getDatabaseProductName());
+                Optional<Catalog> catalog = DatabaseProduct.of(connection).map(Catalog::of);
                 if (catalog.isPresent()) {
                     makeIfMissing(connection, change.statement(table), change.countQuery(catalog.get(), table));
                 }

@@ -1,4 +1,4 @@
-/** Changes to tables that an earlier release created. Not for applications: any release may change it. */
+/** The tables of each feature: their status, format, location, creation and changes. Start at {@code TableSet}. */
 @NullMarked
 package io.coordination.jdbc.internal.schema;
 

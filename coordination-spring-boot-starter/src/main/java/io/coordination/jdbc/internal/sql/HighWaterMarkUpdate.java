@@ -74,14 +74,4 @@ public record HighWaterMarkUpdate(String table, List<String> columns, List<Objec
                 (row, index) -> row.getLong(1),
                 id());
     }
-
-    /** Whether exactly this number is stored. Locks the row. */
-    public boolean isStored(JdbcOperations jdbc) {
-        return readStoredNumber(jdbc, " for update").contains(number());
-    }
-
-    /** Whether a larger number is stored. Locks the row. */
-    public boolean isSuperseded(JdbcOperations jdbc) {
-        return readStoredNumber(jdbc, " for update").stream().anyMatch(stored -> stored > (Long) number());
-    }
 }

@@ -57,7 +57,7 @@ final class CommitTimestamps implements TransactionSynchronization {
         for (int from = 0; from < keys.size(); from += MAX_KEYS_PER_STATEMENT) {
             List<String> batch = keys.subList(from, Math.min(keys.size(), from + MAX_KEYS_PER_STATEMENT));
             stamped += statements.runInside(jdbc -> {
-                Dialect dialect = Dialect.of(jdbc);
+                Dialect dialect = jdbc.dialect();
                 return dialect.updateInCallersTransaction(
                         jdbc,
                         new Sql("update " + dialect.tableReferenceById(log) + " set committed_at = ")

@@ -7,17 +7,18 @@ import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.LogEntry.Redelivery;
-import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
-import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.Connections;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.schema.FeatureTables;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableLocation;
+import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.schema.TableStatus;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.work.internal.Headers;
 import java.sql.ResultSet;
@@ -28,8 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.StringUtils;
 
 /**
  * The names, ids and connections of the tables for durable topics. Ids are digests that include the application and the
@@ -55,23 +55,24 @@ public final class DurableTables {
     public final HeadersColumn headers;
     final TableLocation location;
 
-    private final FeatureTables featureTables;
-    private final AutoCommitRunner shortRunner;
-    private final AutoCommitRunner bulkRunner;
+    private final TableSet tables;
+    private final Database database;
+    private final Database bulkDatabase;
 
-    /** @param connections the data source for short statements */
-    public DurableTables(OutboxTable outbox, String cluster, DataSource applicationDataSource, DataSource connections) {
+    /** @param connections the connections for short statements */
+    public DurableTables(
+            OutboxTable outbox, String cluster, DataSource applicationDataSource, Connections connections) {
         log = outbox.name() + "_log";
         cursor = outbox.name() + "_cursor";
         delivery = outbox.name() + "_delivery";
         key = outbox.name() + "_key";
         deadLetter = outbox.name() + "_dead_letter";
         scope = scopeOf(outbox, cluster);
-        featureTables = FeatureTables.of(outbox);
-        shortRunner = new AutoCommitRunner(connections, TIMEOUT, featureTables);
-        bulkRunner = new AutoCommitRunner(applicationDataSource, BULK_TIMEOUT, featureTables);
-        headers = new HeadersColumn(shortRunner, List.of(log, deadLetter));
-        location = new TableLocation(shortRunner, log);
+        tables = new TableSet(Feature.TOPICS, outbox.name());
+        database = new Database(connections, TIMEOUT, tables);
+        bulkDatabase = tables.in(applicationDataSource, BULK_TIMEOUT);
+        headers = new HeadersColumn(database, List.of(log, deadLetter));
+        location = new TableLocation(database, log);
     }
 
     /** Returns the columns that {@link #mapLogEntry} reads, of the log with the alias {@code l}. */
@@ -80,9 +81,9 @@ public final class DurableTables {
     }
 
     /** Finds out about the column of headers first, because that takes a connection of its own. */
-    private <T> T run(AutoCommitRunner runner, Purpose purpose, Function<JdbcTemplate, T> statements) {
-        boolean unused = headers.exists();
-        return runner.run(purpose, statements);
+    private Database prepared(Database target) {
+        headers.exists();
+        return target;
     }
 
     public static String scopeOf(OutboxTable outbox, String cluster) {
@@ -126,25 +127,16 @@ public final class DurableTables {
      * database is unavailable.
      */
     public Optional<String> findProblem() {
-        try {
-            boolean unused = shortRunner.run(jdbc -> {
-                Dialect.of(jdbc).requireLockSupport(jdbc);
-                Stream.of(log, cursor, delivery, key, deadLetter)
-                        .forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0 limit 1"));
-                return true;
-            });
-            location.prepare();
-            headers.refresh();
-            return Optional.empty();
-        } catch (IllegalStateException unsupported) {
-            return Optional.of(String.valueOf(unsupported.getMessage()));
-        } catch (DataAccessException failure) {
-            if (SqlErrors.isTableUnusable(failure)) {
-                return Optional.of(String.valueOf(
-                        featureTables.translateFailure(failure, "").getMessage()));
-            }
-            throw failure;
+        TableStatus status = tables.check(database);
+        if (status instanceof TableStatus.Missing missing) {
+            return Optional.of(StringUtils.capitalize(missing.advice()));
         }
+        if (status instanceof TableStatus.Unreachable unreachable) {
+            throw unreachable.cause();
+        }
+        location.prepare();
+        headers.refresh();
+        return Optional.empty();
     }
 
     /** Runs statements in a transaction, which may be retried after a deadlock. */
@@ -153,30 +145,24 @@ public final class DurableTables {
     }
 
     <T> T inTransaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        return run(
-                shortRunner,
-                purpose,
-                jdbc -> Statements.runInTransaction(jdbc, dialect -> dialect.beginStatements(commit), body));
+        return prepared(database).inOwnTransaction(purpose, dialect -> dialect.beginStatements(commit), body);
     }
 
     /** Runs a transaction that may change millions of rows. */
     <T> T runInBulkTransaction(Function<Statements, T> body) {
-        return run(
-                bulkRunner,
-                Purpose.OTHER,
-                jdbc -> Statements.runInTransaction(jdbc, Dialect::beginBulkStatements, body));
+        return prepared(bulkDatabase).inOwnTransaction(Purpose.OTHER, Dialect::beginBulkStatements, body);
     }
 
     /** Runs statements that do not need a shared transaction. */
     <T> T runWithoutTransaction(Function<Statements, T> body) {
-        return run(
-                shortRunner, Purpose.OTHER, jdbc -> Statements.runWithoutTransaction(jdbc, Commit.MAY_BE_LOST, body));
+        return prepared(database).pipeline(Purpose.OTHER, Commit.MAY_BE_LOST, body);
     }
 
     /** Reads the position of a cursor, and locks its row. */
     List<Long> lockCursor(Statements statements, String id) {
         return statements.query(
-                new Sql("select log_position from " + cursor + " where id = ? for update", id), DurableTables::mapLong);
+                new Sql("select log_position from " + cursor + " where id = ?" + statements.dialect.forUpdate(), id),
+                DurableTables::mapLong);
     }
 
     /**
@@ -203,9 +189,9 @@ public final class DurableTables {
                 .orElseThrow();
     }
 
-    /** If two instances create a topic concurrently, one fails and finds the topic on its next attempt. */
+    /** Two instances may create a topic concurrently. */
     private void createTopic(String topic) {
-        boolean unused = inTransaction(Commit.DURABLE, statements -> {
+        inTransaction(Commit.DURABLE, statements -> {
             if (statements
                     .queryNow(
                             new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)),
@@ -238,7 +224,7 @@ public final class DurableTables {
                         ", ?, ?, ?",
                         entry.id().sender().toString(),
                         entry.id().number(),
-                        JdbcOutbox.encode(entry.payload()));
+                        OutboxWriter.encode(entry.payload()));
         return redelivery == null
                 ? headers.insert(table, LOG_COLUMNS, values, entry.headers())
                 : headers.insert(
@@ -267,7 +253,7 @@ public final class DurableTables {
         return new LogEntry(
                 row.getLong(1),
                 new MessageId(ProcessId.parse(row.getString(2)), row.getLong(3)),
-                JdbcOutbox.decode(row.getString(4)),
+                OutboxWriter.decode(row.getString(4)),
                 listener == null
                         ? null
                         : new Redelivery(

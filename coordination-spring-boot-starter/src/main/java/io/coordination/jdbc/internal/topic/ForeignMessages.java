@@ -4,7 +4,6 @@ import io.coordination.ProcessId;
 import io.coordination.causal.Envelope;
 import io.coordination.causal.MessageId;
 import io.coordination.durable.LogEntry;
-import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.sql.Sql;
@@ -24,7 +23,7 @@ final class ForeignMessages {
     private static final long RETENTION = Sql.toMicros(Duration.ofDays(1));
 
     private final DurableTables tables;
-    private final JdbcOutbox outbox;
+    private final OutboxWriter outbox;
 
     /**
      * The scope of the cursor table rows that hold the high-water marks and the processes that write to the log. It is
@@ -32,18 +31,18 @@ final class ForeignMessages {
      */
     private final String scope;
 
-    ForeignMessages(DurableTables tables, JdbcOutbox outbox) {
+    ForeignMessages(DurableTables tables, OutboxWriter outbox) {
         this.tables = tables;
         this.outbox = outbox;
         this.scope = tables.id();
     }
 
     void registerWriter(ProcessId writer) {
-        boolean unused = tables.inTransaction(Commit.DURABLE, statements -> {
+        tables.inTransaction(Commit.DURABLE, statements -> {
             storeMark(statements, "WRITER", "", writer.toString(), 0);
             Sql expiredRowsQuery = new Sql(
                     "select id from " + tables.cursor + " where scope_id = ? and seen_at < " + statements.dialect.now()
-                            + " - ? limit 1000",
+                            + " - ?" + statements.dialect.limit(1_000),
                     scope,
                     RETENTION);
             List<String> ids = statements.queryNow(expiredRowsQuery, DurableTables::mapString);
@@ -99,10 +98,12 @@ final class ForeignMessages {
             };
             // Unnumbered messages have no high-water mark and there may be millions, so the topic is not locked while
             // they are copied
-            boolean unused = backlog.sender() == null
-                    ? tables.runInBulkTransaction(adoption)
-                    : tables.runWithTopicLock(
-                            backlog.topic(), tables.topicId(backlog.topic()), tables::runInBulkTransaction, adoption);
+            if (backlog.sender() == null) {
+                tables.runInBulkTransaction(adoption);
+            } else {
+                tables.runWithTopicLock(
+                        backlog.topic(), tables.topicId(backlog.topic()), tables::runInBulkTransaction, adoption);
+            }
         }
     }
 

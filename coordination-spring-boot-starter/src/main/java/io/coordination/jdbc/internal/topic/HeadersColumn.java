@@ -1,6 +1,6 @@
 package io.coordination.jdbc.internal.topic;
 
-import io.coordination.jdbc.internal.connection.AutoCommitRunner;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Sql;
@@ -18,16 +18,16 @@ public final class HeadersColumn {
 
     private final List<String> tables;
 
-    /** Reads on a worker, because the calling thread may have chosen a tenant. */
+    /** Concurrent callers share one read. */
     private final RequestBatcher<Boolean, Boolean> reads;
 
     private volatile @Nullable Boolean exists;
     private volatile long checkedAt;
 
-    public HeadersColumn(AutoCommitRunner runner, List<String> tables) {
+    public HeadersColumn(Database database, List<String> tables) {
         this.tables = tables;
         this.reads = new RequestBatcher<>(Workers.onDemand("coordination-tables"), Integer.MAX_VALUE, batch -> {
-            boolean isFound = runner.run(
+            boolean isFound = database.call(
                     jdbc -> tables.stream().allMatch(table -> TableFormat.hasColumn(jdbc, table, "headers")));
             checkedAt = System.nanoTime();
             exists = isFound;
@@ -46,7 +46,7 @@ public final class HeadersColumn {
     /** Looks for a missing column again, at most once a minute. */
     public void refresh() {
         if (!exists() && System.nanoTime() - checkedAt > RECHECK_INTERVAL_NANOS) {
-            boolean unused = reads.send(true);
+            reads.send(true);
         }
     }
 

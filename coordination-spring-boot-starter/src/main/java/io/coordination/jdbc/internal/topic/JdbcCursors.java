@@ -17,7 +17,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -58,15 +57,16 @@ public final class JdbcCursors implements Cursors {
     /** Builds a single statement, so that a listener's cursor and its deliveries are read from the same snapshot. */
     private Sql selectCursors(Dialect dialect) {
         String logPositionSubquery = "(select l.log_position from " + tables.log + " l where l.topic_id = c.id";
-        String firstRowClause = " order by l.topic_id, l.log_position limit 1), ";
+        String firstRowClause = " order by l.topic_id, l.log_position" + dialect.limit(1) + "), ";
         return new Sql(
                 "select c.kind, c.topic, c.listener, c.node, c.log_position, c.seen_at, " + dialect.now() + ", "
                         + logPositionSubquery + firstRowClause + logPositionSubquery + " and l.log_position > 0"
                         + firstRowClause
                         + "(select d.log_position from " + tables.delivery
-                        + " d where d.listener_id = c.id order by d.listener_id, d.log_position limit 1), "
+                        + " d where d.listener_id = c.id order by d.listener_id, d.log_position" + dialect.limit(1)
+                        + "), "
                         + "(select k.due_at from " + tables.key
-                        + " k where k.listener_id = c.id order by k.listener_id, k.due_at limit 1)"
+                        + " k where k.listener_id = c.id order by k.listener_id, k.due_at" + dialect.limit(1) + ")"
                         + " from " + tables.cursor + " c where c.scope_id = ?",
                 tables.scope);
     }
@@ -163,7 +163,7 @@ public final class JdbcCursors implements Cursors {
     @Override
     public void advance(ListenerName listener, String node, long position) {
         List<String> ids = List.of(tables.id(listener, ""), tables.id(listener, node));
-        AtomicInteger unused = tables.runWithoutTransaction(statements -> statements.count(new Sql(
+        tables.runWithoutTransaction(statements -> statements.count(new Sql(
                         "update " + statements.dialect.tableReferenceById(tables.cursor)
                                 + " set log_position = ? where log_position < ? and ",
                         position,
@@ -189,15 +189,16 @@ public final class JdbcCursors implements Cursors {
     }
 
     private Waiting queryWaiting(Sql count, String topicId, long oldestPosition) {
-        Sql sql = new Sql("select (")
-                .add(count)
-                .add(
-                        "), (select committed_at from " + tables.log
-                                + " where topic_id = ? and log_position = ? order by topic_id, log_position, committed_at limit 1)",
-                        topicId,
-                        oldestPosition);
-        return tables.runWithoutTransaction(statements ->
-                        statements.query(sql, (row, index) -> new Waiting(row.getLong(1), row.getLong(2))))
+        return tables.runWithoutTransaction(statements -> statements.query(
+                        new Sql("select (")
+                                .add(count)
+                                .add(
+                                        "), (select committed_at from " + tables.log
+                                                + " where topic_id = ? and log_position = ? order by topic_id, log_position, committed_at"
+                                                + statements.dialect.limit(1) + ")",
+                                        topicId,
+                                        oldestPosition),
+                        (row, index) -> new Waiting(row.getLong(1), row.getLong(2))))
                 .get(0);
     }
 }

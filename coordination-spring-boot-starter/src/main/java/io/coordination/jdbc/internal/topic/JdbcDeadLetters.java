@@ -7,9 +7,9 @@ import io.coordination.durable.DeadLetterStore.Filter;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.StoredDeadLetter;
-import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.work.internal.Headers;
 import java.sql.ResultSet;
@@ -42,7 +42,7 @@ public final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public void put(StoredDeadLetter letter) {
-        boolean unused = tables.inTransaction(Commit.DURABLE, statements -> {
+        tables.inTransaction(Commit.DURABLE, statements -> {
             if (statements
                     .queryNow(
                             new Sql("select 1 from " + tables.deadLetter + " where id = ?", letter.id()),
@@ -85,7 +85,7 @@ public final class JdbcDeadLetters implements DeadLetterStore {
                         letter.node(),
                         letter.message().sender().toString(),
                         letter.message().number(),
-                        JdbcOutbox.encode(letter.payload()),
+                        OutboxWriter.encode(letter.payload()),
                         letter.attempts(),
                         sanitize(statements, letter.error()),
                         ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt())),
@@ -97,7 +97,8 @@ public final class JdbcDeadLetters implements DeadLetterStore {
      * may use a limited character set.
      */
     private String sanitize(Statements statements, String error) {
-        return statements.readTableFormat(tables.deadLetter).replaceUnsupportedCharacters(error.replace('\0', ' '));
+        return TableFormat.of(statements.flush(), tables.deadLetter, "")
+                .replaceUnsupportedCharacters(error.replace('\0', ' '));
     }
 
     @Override
@@ -115,8 +116,9 @@ public final class JdbcDeadLetters implements DeadLetterStore {
                     filter.message().sender().toString(),
                     filter.message().number());
         }
-        sql.add(filter.id() != null ? "" : " order by scope_id, failed_at").add(" limit ?", maximum);
-        return tables.runWithoutTransaction(statements -> statements.query(sql, JdbcDeadLetters::mapDeadLetter));
+        sql.add(filter.id() != null ? "" : " order by scope_id, failed_at");
+        return tables.runWithoutTransaction(statements -> statements.query(
+                new Sql("").add(sql).add(statements.dialect.limit("?"), maximum), JdbcDeadLetters::mapDeadLetter));
     }
 
     private static StoredDeadLetter mapDeadLetter(ResultSet row, int index) throws SQLException {
@@ -126,7 +128,7 @@ public final class JdbcDeadLetters implements DeadLetterStore {
                 row.getString(3),
                 row.getString(4),
                 new MessageId(ProcessId.parse(row.getString(5)), row.getLong(6)),
-                JdbcOutbox.decode(row.getString(7)),
+                OutboxWriter.decode(row.getString(7)),
                 row.getInt(8),
                 row.getString(9),
                 Instant.EPOCH.plus(row.getLong(10), ChronoUnit.MICROS),

@@ -5,23 +5,17 @@ import io.coordination.causal.Inbox;
 import io.coordination.durable.Deliveries;
 import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.ListenerName;
-import io.coordination.jdbc.NetworkTimeout;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
-import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.transaction.ListenerTransaction;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
-import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** A table-backed store for the deliveries of listeners that run once per application. */
 public final class JdbcDeliveries implements Deliveries {
@@ -71,7 +65,7 @@ public final class JdbcDeliveries implements Deliveries {
                             call,
                             (status, callListener) -> {
                                 requireTransaction(listener).watch();
-                                applyNetworkTimeout(timeout.plus(COMMIT_ALLOWANCE));
+                                transaction.setTimeoutUntilCompletion(timeout.plus(COMMIT_ALLOWANCE));
                                 callListener.run();
                                 requireReached(listener);
                                 boolean isOurs = transaction.requireWithCommit(
@@ -79,8 +73,8 @@ public final class JdbcDeliveries implements Deliveries {
                                                 CallersTransaction.Planning.EACH_TIME,
                                                 1,
                                                 AlreadyHandledException::new)
-                                        || transaction.runInside(jdbc ->
-                                                        Dialect.of(jdbc).updateInCallersTransaction(jdbc, delete))
+                                        || transaction.runInside(
+                                                        jdbc -> jdbc.dialect().updateInCallersTransaction(jdbc, delete))
                                                 == 1;
                                 if (!isOurs) {
                                     status.setRollbackOnly();
@@ -94,26 +88,6 @@ public final class JdbcDeliveries implements Deliveries {
                     "The message counts as not handled by \"" + listener.name() + "\". " + aborted.getMessage(),
                     aborted);
         }
-    }
-
-    /**
-     * Sets a network timeout on the transaction's connection until the transaction completes, unless the connection
-     * already has one.
-     */
-    private void applyNetworkTimeout(Duration timeout) {
-        Object unused = new JdbcTemplate(transaction.dataSource(), true).execute((Connection connection) -> {
-            int original = NetworkTimeout.setTimeout(connection, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
-            if (original != 0) {
-                return NetworkTimeout.setTimeout(connection, original);
-            }
-            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                @Override
-                public void afterCompletion(int status) {
-                    NetworkTimeout.restore(connection, original);
-                }
-            });
-            return original;
-        });
     }
 
     /** In another database, the delivery would seem to be handled by another instance, and return forever. */
@@ -142,7 +116,7 @@ public final class JdbcDeliveries implements Deliveries {
     @Override
     public void clear(ListenerName listener, long upTo) {
         String listenerId = tables.id(listener, "");
-        List<Long> unused = tables.runInBulkTransaction(statements -> {
+        tables.runInBulkTransaction(statements -> {
             List<Long> cursor = tables.lockCursor(statements, listenerId);
             statements.execute(new Sql(
                     "delete from " + tables.delivery + " where listener_id = ? and log_position <= ?",

@@ -44,8 +44,10 @@ final class JdbcKeyTransaction implements KeyTransaction {
         List<Long> cursor = tables.lockCursor(statements, listenerId);
         List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::mapLong);
         List<KeyRow> requestedRows = keys.isEmpty() ? List.of() : queryKeyRows(dialect.in("k.id", keys));
-        List<KeyRow> earliestRows = queryKeyRows(
-                new Sql("k.listener_id = ? order by k.listener_id, k.due_at limit ?", listenerId, maxEarliestKeys));
+        List<KeyRow> earliestRows = queryKeyRows(new Sql(
+                "k.listener_id = ? order by k.listener_id, k.due_at" + dialect.limit("?"),
+                listenerId,
+                maxEarliestKeys));
         // If statements are sent one at a time instead of pipelined, the cursor has already been read
         Sql after = cursor.isEmpty()
                 ? new Sql("(select log_position from " + tables.cursor + " where id = ?)", listenerId)
@@ -53,7 +55,8 @@ final class JdbcKeyTransaction implements KeyTransaction {
         List<LogEntry> page = maxMessages == 0
                 ? List.of()
                 : statements.query(
-                        JdbcTopicLog.readSql(tables, listener.topic(), after, maxMessages), DurableTables::mapLogEntry);
+                        JdbcTopicLog.readSql(dialect, tables, listener.topic(), after, maxMessages),
+                        DurableTables::mapLogEntry);
         statements.send();
         if (cursor.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener.name() + "\" is not registered.");
@@ -64,7 +67,8 @@ final class JdbcKeyTransaction implements KeyTransaction {
 
     private List<KeyRow> queryKeyRows(Sql condition) {
         Sql sql = new Sql("select k.id, k.owner, k.due_at, k.failed_position, k.attempts, (select d.log_position from "
-                        + tables.delivery + " d where d.key_id = k.id order by d.key_id, d.log_position limit 1) from "
+                        + tables.delivery + " d where d.key_id = k.id order by d.key_id, d.log_position"
+                        + dialect.limit(1) + ") from "
                         + tables.key + " k where ")
                 .add(condition);
         return statements.query(
@@ -106,7 +110,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
                 keys,
                 key -> new Sql("select key_id, log_position from " + tables.delivery + " where key_id = ")
                         .add(key)
-                        .add(" order by key_id, log_position limit ?", maximum));
+                        .add(" order by key_id, log_position" + dialect.limit("?"), maximum));
         return new Sql("select " + tables.entryColumns() + ", d.key_id from (")
                 .add(deliveries)
                 .add(") d ")

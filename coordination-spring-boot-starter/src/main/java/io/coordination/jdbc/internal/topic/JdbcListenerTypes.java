@@ -7,7 +7,6 @@ import io.coordination.jdbc.internal.sql.Sql;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
@@ -22,7 +21,7 @@ public record JdbcListenerTypes(DurableTables tables) implements ListenerTypes {
 
     @Override
     public void add(String topic, Map<String, Set<String>> typesByListener) {
-        boolean unused = tables.runWithTopicLock(
+        tables.runWithTopicLock(
                 topic, tables.startId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
                     Map<String, Set<String>> stored = read(statements, topic);
                     typesByListener.forEach((listener, types) -> types.stream()
@@ -65,7 +64,7 @@ public record JdbcListenerTypes(DurableTables tables) implements ListenerTypes {
                 .map(type -> idOf(topic, listener, type))
                 .toList();
         if (!ids.isEmpty()) {
-            AtomicInteger unused = tables.inTransaction(
+            tables.inTransaction(
                     Commit.DURABLE,
                     statements -> statements.count(DurableTables.deleteSql(statements.dialect, tables.cursor, ids)));
         }

@@ -7,8 +7,7 @@ import io.coordination.channel.Body;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicLog;
 import io.coordination.durable.TopicLog.AddedMessage;
-import io.coordination.jdbc.JdbcOutbox;
-import io.coordination.jdbc.internal.connection.ConnectionPool.Purpose;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
@@ -28,10 +27,10 @@ import java.util.stream.Collectors;
 public final class JdbcTopicLog implements TopicLog {
 
     private final DurableTables tables;
-    private final JdbcOutbox outbox;
+    private final OutboxWriter outbox;
     private final ForeignMessages foreignMessages;
 
-    public JdbcTopicLog(DurableTables tables, JdbcOutbox outbox) {
+    public JdbcTopicLog(DurableTables tables, OutboxWriter outbox) {
         this.tables = tables;
         this.outbox = outbox;
         this.foreignMessages = new ForeignMessages(tables, outbox);
@@ -48,7 +47,7 @@ public final class JdbcTopicLog implements TopicLog {
         long number = outbox.nextTimestamp();
         Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload, headers);
         MessageId id = new MessageId(owner, number);
-        boolean unused = outbox.translateErrors(() -> {
+        outbox.translateErrors(() -> {
             Function<Statements, Boolean> write = prepareWrite(row, new LogEntry(0, id, payload, null, headers));
             return inTransaction
                     ? outbox.transaction.runInside(jdbc -> {
@@ -76,7 +75,7 @@ public final class JdbcTopicLog implements TopicLog {
     private Function<Statements, Boolean> prepareWrite(Outbox.Row row, LogEntry entry) {
         Sql insert = outbox.insertStatement(row, entry.id().number());
         String log = tables.location.qualify(tables.log);
-        boolean unused = tables.headers.exists();
+        tables.headers.exists();
         return statements -> {
             Sql append = tables.appendSql(statements.dialect, log, row.key(), row.topic(), entry);
             statements.execute(insert);
@@ -111,12 +110,14 @@ public final class JdbcTopicLog implements TopicLog {
     @Override
     public int assignPositions(String topic, int maximum) {
         String topicId = tables.topicId(topic);
-        Sql selectUnsequencedIds = new Sql(
-                "select id from " + tables.log + " where topic_id = ? and log_position = 0"
-                        + " order by topic_id, log_position, committed_at, message_number limit ?",
-                topicId,
-                maximum);
+
         List<Long> count = tables.inTransaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
+            Sql selectUnsequencedIds = new Sql(
+                    "select id from " + tables.log + " where topic_id = ? and log_position = 0"
+                            + " order by topic_id, log_position, committed_at, message_number"
+                            + statements.dialect.limit("?"),
+                    topicId,
+                    maximum);
             List<Long> head = tables.lockCursor(statements, topicId);
             Sql singleStatement =
                     statements.dialect.assignPositionsSql(tables.log, tables.cursor, topicId, selectUnsequencedIds);
@@ -145,17 +146,17 @@ public final class JdbcTopicLog implements TopicLog {
 
     @Override
     public List<LogEntry> read(String topic, long after, int maximum) {
-        return tables.runWithoutTransaction(statements ->
-                statements.query(readSql(tables, topic, new Sql("?", after), maximum), DurableTables::mapLogEntry));
+        return tables.runWithoutTransaction(statements -> statements.query(
+                readSql(statements.dialect, tables, topic, new Sql("?", after), maximum), DurableTables::mapLogEntry));
     }
 
-    static Sql readSql(DurableTables tables, String topic, Sql after, int maximum) {
+    static Sql readSql(Dialect dialect, DurableTables tables, String topic, Sql after, int maximum) {
         return new Sql(
                         "select " + tables.entryColumns() + " from " + tables.log
                                 + " l where l.topic_id = ? and l.log_position > ",
                         tables.topicId(topic))
                 .add(after)
-                .add(" order by l.topic_id, l.log_position limit ?", maximum);
+                .add(" order by l.topic_id, l.log_position" + dialect.limit("?"), maximum);
     }
 
     @Override
@@ -172,13 +173,16 @@ public final class JdbcTopicLog implements TopicLog {
 
     @Override
     public OptionalLong findFirstPositionSince(String topic, long time) {
-        Sql sql = new Sql(
+        Function<Dialect, Sql> sql = dialect -> new Sql(
                 "select log_position from " + tables.log
                         + " where topic_id = ? and log_position > 0 and committed_at >= ?"
-                        + " order by topic_id, log_position limit 1",
+                        + " order by topic_id, log_position" + dialect.limit(1),
                 tables.topicId(topic),
                 time);
-        return tables.runWithoutTransaction(statements -> statements.query(sql, DurableTables::mapLong)).stream()
+        return tables
+                .runWithoutTransaction(
+                        statements -> statements.query(sql.apply(statements.dialect), DurableTables::mapLong))
+                .stream()
                 .mapToLong(Long::longValue)
                 .findFirst();
     }
@@ -186,14 +190,14 @@ public final class JdbcTopicLog implements TopicLog {
     /** Deletes by id: on MariaDB and MySQL, a range delete would wait for an adjacent uncommitted row. */
     @Override
     public int delete(String topic, long upTo, int maximum) {
-        Sql selectIds = new Sql(
+        Function<Dialect, Sql> selectIds = dialect -> new Sql(
                 "select id from " + tables.log + " where topic_id = ? and log_position > 0 and log_position <= ?"
-                        + " order by topic_id, log_position limit ?",
+                        + " order by topic_id, log_position" + dialect.limit("?"),
                 tables.topicId(topic),
                 upTo,
                 maximum);
         return tables.inTransaction(Commit.MAY_BE_LOST, statements -> {
-            List<String> ids = statements.queryNow(selectIds, DurableTables::mapString);
+            List<String> ids = statements.queryNow(selectIds.apply(statements.dialect), DurableTables::mapString);
             if (!ids.isEmpty()) {
                 statements.execute(DurableTables.deleteSql(statements.dialect, tables.log, ids));
             }

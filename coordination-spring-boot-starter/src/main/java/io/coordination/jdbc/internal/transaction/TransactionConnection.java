@@ -2,6 +2,7 @@ package io.coordination.jdbc.internal.transaction;
 
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -137,7 +138,7 @@ public final class TransactionConnection {
             ConnectionCallback<TransactionState> commit = checks.commitIfIntact();
             return new Marker(false, () -> ask(checks.check()), commit == null ? null : () -> ask(commit));
         } catch (SQLException failure) {
-            if (!isConnectionFailure(failure) && HAS_WARNED.compareAndSet(false, true)) {
+            if (!SqlErrors.isConnectionFailure(failure) && HAS_WARNED.compareAndSet(false, true)) {
                 log.warn(
                         "A savepoint could not be set, so the starter cannot notice if the database rolls back this"
                                 + " transaction after a deadlock that the application catches. Let such errors end the"
@@ -146,10 +147,6 @@ public final class TransactionConnection {
             }
             return null;
         }
-    }
-
-    private static boolean isConnectionFailure(SQLException failure) {
-        return String.valueOf(failure.getSQLState()).startsWith("08");
     }
 
     boolean isAborted(boolean asksServer) {

@@ -50,7 +50,7 @@ public final class FenceSweeper implements AutoCloseable {
 
     @Override
     public void close() {
-        Object unused = task.stop();
+        task.cancel();
         store.close();
     }
 }

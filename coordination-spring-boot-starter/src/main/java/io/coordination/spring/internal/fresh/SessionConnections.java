@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.fresh;
 
+import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.transaction.IsolationLevels;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -99,7 +100,7 @@ final class SessionConnections {
     }
 
     private static boolean isRollback(RuntimeException failure) {
-        return failure instanceof JDBCException sql && "40001".equals(sql.getSQLState());
+        return failure instanceof JDBCException sql && SqlErrors.isSerializationFailure(sql);
     }
 
     /**

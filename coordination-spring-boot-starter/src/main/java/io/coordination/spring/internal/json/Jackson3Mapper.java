@@ -253,7 +253,7 @@ public final class Jackson3Mapper implements Mapper {
     @Override
     public @Nullable Exception findDefinitionFailure(Type type) {
         try {
-            Object unused = mapper.readValue("{}", mapper.constructType(type));
+            mapper.readValue("{}", mapper.constructType(type));
             return null;
         } catch (RuntimeException failure) {
             // Other failures are caused by the empty test input

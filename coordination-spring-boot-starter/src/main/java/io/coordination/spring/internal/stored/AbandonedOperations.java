@@ -61,7 +61,7 @@ public final class AbandonedOperations {
     }
 
     public void stop() {
-        Object unused = task.stop();
+        task.cancel();
     }
 
     private void check() {

@@ -66,7 +66,7 @@ public abstract class CursorsContract {
     void changeSeesAndWritesOnlyItsTopic() {
         Cursor prices = new Cursor(Kind.EACH, "prices", MAILS.name(), "", 7, 1);
         sales.put(mails("", 1), mails("a", 2), mails("A", 3));
-        Object unused = cursors.change("prices", progress -> new Changes(List.of(prices), List.of()));
+        cursors.change("prices", progress -> new Changes(List.of(prices), List.of()));
         Changes changes = new Changes(List.of(mails("b", 4)), List.of(mails("a", 2)));
 
         assertThat(cursors.change(TOPIC, progress -> {

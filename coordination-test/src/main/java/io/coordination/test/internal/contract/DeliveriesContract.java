@@ -60,7 +60,7 @@ public abstract class DeliveriesContract {
     /** Handles a message with a listener whose effect is a row in the outbox. */
     private boolean handle(long position, String effect, Inbox.Handling then) throws Exception {
         return deliveries.handle(SHIPPING, position, TIMEOUT, () -> {
-            Object unused = outbox.add(WEB, TOPIC, body(effect));
+            outbox.add(WEB, TOPIC, body(effect));
             then.run();
         });
     }
@@ -92,8 +92,8 @@ public abstract class DeliveriesContract {
     void snapshotHasMessagesAfterTheCursor() {
         sales.append("a", "b", "c", "d");
         for (long cursor : List.of(1L, 0L)) {
-            boolean unused = deliveries.runExclusively(SHIPPING, transaction -> {
-                Object unusedSnapshot = transaction.begin(List.of(), 1, 0);
+            deliveries.runExclusively(SHIPPING, transaction -> {
+                transaction.begin(List.of(), 1, 0);
                 transaction.write(cursor, Map.of(), List.of(), List.of());
                 return true;
             });
@@ -127,7 +127,7 @@ public abstract class DeliveriesContract {
         List<LogEntry> log = sales.entries();
 
         StoredKeys stored = deliveries.runExclusively(SHIPPING, transaction -> {
-            Object unused = transaction.begin(List.of(), 1, 0);
+            transaction.begin(List.of(), 1, 0);
             return transaction.read(List.of(late.key(), "missing"), List.of(early.key(), late.key()), 2);
         });
 
@@ -142,9 +142,9 @@ public abstract class DeliveriesContract {
         sales.assign(SHIPPING, late);
         KeyRow claimed = new KeyRow(late.key(), "a/1", 30, 0, 0, 0);
 
-        boolean unused = deliveries.runExclusively(SHIPPING, transaction -> {
-            Object unusedSnapshot = transaction.begin(List.of(), 1, 0);
-            Object unusedKeys = transaction.read(List.of(late.key()), List.of(), 1);
+        deliveries.runExclusively(SHIPPING, transaction -> {
+            transaction.begin(List.of(), 1, 0);
+            transaction.read(List.of(late.key()), List.of(), 1);
             transaction.write(0, Map.of(), List.of(claimed), List.of(early.key()));
             return true;
         });
@@ -156,7 +156,7 @@ public abstract class DeliveriesContract {
     void failingKeyTransactionWritesNothing() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> deliveries.runExclusively(SHIPPING, transaction -> {
-                    Object unused = transaction.begin(List.of(), 1, 0);
+                    transaction.begin(List.of(), 1, 0);
                     transaction.write(1, Map.of(1L, early.key()), List.of(early), List.of());
                     throw new IllegalArgumentException();
                 }));

@@ -59,7 +59,7 @@ record SalesTopic(DurableStore store) {
     }
 
     void put(Cursor... cursors) {
-        Changes unused = store.cursors().change(TOPIC, progress -> new Changes(List.of(cursors), List.of()));
+        store.cursors().change(TOPIC, progress -> new Changes(List.of(cursors), List.of()));
     }
 
     /** Adds a message without assigning its position. */
@@ -75,7 +75,7 @@ record SalesTopic(DurableStore store) {
 
     /** Assigns all missing positions, and returns the whole log. */
     List<LogEntry> entries() {
-        int unused = store.log().assignPositions(TOPIC, 1_000);
+        store.log().assignPositions(TOPIC, 1_000);
         return store.log().read(TOPIC, 0, 1_000);
     }
 
@@ -97,8 +97,8 @@ record SalesTopic(DurableStore store) {
 
     /** Stores a key that does not exist yet, with deliveries at the given positions. */
     void assign(ListenerName listener, KeyRow key, Long... positions) {
-        boolean unused = store.deliveries().runExclusively(listener, transaction -> {
-            Object unusedSnapshot = transaction.begin(List.of(), 1, 0);
+        store.deliveries().runExclusively(listener, transaction -> {
+            transaction.begin(List.of(), 1, 0);
             transaction.write(
                     0,
                     Stream.of(positions).collect(Collectors.toMap(position -> position, position -> key.key())),

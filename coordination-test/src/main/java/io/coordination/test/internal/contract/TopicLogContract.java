@@ -66,10 +66,9 @@ public abstract class TopicLogContract {
 
     @Test
     void headersAreKeptOnEveryWayIntoTheLog() {
-        Object unusedAdded = log.add(WEB, TOPIC, body("added"), SalesTopic.LARGEST_HEADERS, () -> {});
-        boolean unusedAccepted =
-                log.accept(TOPIC, OLD, new MessageId(OLD, 1), body("accepted"), SalesTopic.LARGEST_HEADERS);
-        Object unusedRow = outbox.add(OLD, TOPIC, body("adopted"), SalesTopic.LARGEST_HEADERS);
+        log.add(WEB, TOPIC, body("added"), SalesTopic.LARGEST_HEADERS, () -> {});
+        log.accept(TOPIC, OLD, new MessageId(OLD, 1), body("accepted"), SalesTopic.LARGEST_HEADERS);
+        outbox.add(OLD, TOPIC, body("adopted"), SalesTopic.LARGEST_HEADERS);
         assertThat(outbox.first(OLD, 9)).extracting(Outbox.Row::headers).containsExactly(SalesTopic.LARGEST_HEADERS);
         log.adopt(OLD, Set.of());
 
@@ -79,7 +78,7 @@ public abstract class TopicLogContract {
     @Test
     void positionsAreAssignedAndReadInPages() {
         Stream.of("a", "b", "c", "d", "e").forEach(sales::add);
-        Object unused = log.add(WEB, "prices", body("tea"), () -> {});
+        log.add(WEB, "prices", body("tea"), () -> {});
 
         assertThat(log.assignPositions(TOPIC, 3)).isEqualTo(3);
         assertThat(log.assignPositions(TOPIC, 3)).isEqualTo(2);
@@ -97,7 +96,7 @@ public abstract class TopicLogContract {
         assertThat(outbox.owners()).isEmpty();
 
         database.inTransaction(() -> {
-            Object unused = log.add(WEB, TOPIC, body("committed"), commits::incrementAndGet);
+            log.add(WEB, TOPIC, body("committed"), commits::incrementAndGet);
             assertThat(commits).hasValue(0);
         });
 
@@ -223,7 +222,7 @@ public abstract class TopicLogContract {
                 .toList();
         assertThat(outbox.claim(rows.subList(0, 2), OLD, List.of(outboxId(OLD, 1), outboxId(OLD, 2))))
                 .hasSize(2);
-        Object unused = outbox.add(WEB, TOPIC, body("of another owner"));
+        outbox.add(WEB, TOPIC, body("of another owner"));
         assertThat(log.accept(TOPIC, OLD, outboxId(OLD, 1), body("a"))).isTrue();
 
         log.adopt(OLD, Set.of(TOPIC));
@@ -238,8 +237,8 @@ public abstract class TopicLogContract {
     void adoptedRowsAreNotCopiedTwice() {
         ProcessId newOwner = new ProcessId("old", 2);
         MessageId id = outboxId(newOwner, 1);
-        Object unused = log.add(OLD, TOPIC, body("in the log"), () -> {});
-        unused = outbox.add(OLD, TOPIC, body("in the outbox"));
+        log.add(OLD, TOPIC, body("in the log"), () -> {});
+        outbox.add(OLD, TOPIC, body("in the outbox"));
 
         log.adopt(OLD, Set.of());
         log.adopt(OLD, Set.of());

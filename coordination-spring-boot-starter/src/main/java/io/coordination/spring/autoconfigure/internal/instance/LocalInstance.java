@@ -46,8 +46,10 @@ public record LocalInstance(
         String cluster = ClusterName.of(properties, environment);
         String path = properties.peers().dataDirectory();
         // A data directory is tied to one node id
-        NodeName name = properties.nodeId() == null && path == null && properties.isDiscoveryEnabled()
-                ? acquireDefaultName(new HostNames(properties.effectiveNodeId(), cluster), claimSupplier.get())
+        boolean hasDefaultName = properties.nodeId() == null && path == null;
+        NodeIdClaim claim = hasDefaultName ? claimSupplier.get() : null;
+        NodeName name = claim != null || hasDefaultName && properties.isDiscoveryEnabled()
+                ? acquireDefaultName(new HostNames(properties.effectiveNodeId(), cluster), claim)
                 : new NodeName(properties.effectiveNodeId(), null);
         DataDirectory directory = StringUtils.hasText(path)
                 ? new DataDirectory(Path.of(path), name.name(), Workers.onDemand("coordination-data"))

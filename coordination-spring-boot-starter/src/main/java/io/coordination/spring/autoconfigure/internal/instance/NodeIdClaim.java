@@ -3,23 +3,24 @@ package io.coordination.spring.autoconfigure.internal.instance;
 import io.coordination.discovery.NodeIdReservations;
 import io.coordination.discovery.Registry;
 import io.coordination.runtime.SecureNonces;
-import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.runtime.SerialTask;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Chooses a default node id that no other instance in the store uses, and keeps it reserved until this instance has
  * registered.
  */
-public final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
+public final class NodeIdClaim implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
-    private static final long RENEWAL_MILLIS = 1_000;
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(1);
 
     /** Maximum time to wait for the release of the reservation. After that, the reservation is left to expire. */
     private static final long RELEASE_TIMEOUT_MILLIS = 1_000;
@@ -27,8 +28,11 @@ public final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
     private final Registry registry;
     private final NodeIdReservations reservations;
     private final String claimant = new SecureNonces().hex();
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile @Nullable Thread renewer;
+    private final SerialTask task =
+            SerialTask.standalone("The reservation of the node id", "coordination-node-id", this::updateReservation);
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private volatile @Nullable String reservedId;
+    private volatile boolean isClosed;
     private volatile @Nullable RuntimeException failure;
 
     public NodeIdClaim(Registry registry, NodeIdReservations reservations) {
@@ -43,10 +47,8 @@ public final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
         NodeIdSearch search = new NodeIdSearch(registry, reservations, claimant, names::isFree);
         try {
             NodeName name = names.acquireLowest(search::reserve);
-            Thread thread = new Thread(() -> keepReserved(name.name()), "coordination-node-id");
-            thread.setDaemon(true);
-            thread.start();
-            renewer = thread;
+            reservedId = name.name();
+            task.requestAfter(RENEWAL_INTERVAL);
             return name;
         } catch (RuntimeException unavailable) {
             log.debug("Could not query the store for free node ids", unavailable);
@@ -66,58 +68,33 @@ public final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
         return Optional.ofNullable(failure);
     }
 
-    private void keepReserved(String nodeId) {
+    private void updateReservation() {
+        String nodeId = Objects.requireNonNull(reservedId);
+        boolean isReleasing = isClosed;
         try {
-            while (!closed.await(RENEWAL_MILLIS, TimeUnit.MILLISECONDS)) {
-                runQuietly(() -> reservations.reserve(nodeId, claimant, NodeIdSearch.RESERVATION_LIFETIME));
+            if (isReleasing) {
+                reservations.release(nodeId, claimant);
+            } else {
+                task.requestAfter(RENEWAL_INTERVAL);
+                reservations.reserve(nodeId, claimant, NodeIdSearch.RESERVATION_LIFETIME);
             }
-            runQuietly(() -> reservations.release(nodeId, claimant));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void runQuietly(Runnable call) {
-        try {
-            call.run();
         } catch (RuntimeException unavailable) {
             log.debug("The node id reservation could not be updated and may expire", unavailable);
         }
-    }
-
-    /**
-     * Returns a phase just after the registration of this instance. The registration protects the node id from then on,
-     * so {@link #start} releases the reservation.
-     */
-    @Override
-    public int getPhase() {
-        return Phases.PEERS + 1;
-    }
-
-    @Override
-    public void start() {
-        close();
-    }
-
-    @Override
-    public void stop() {}
-
-    @Override
-    public boolean isRunning() {
-        return false;
+        if (isReleasing) {
+            task.cancel();
+            released.complete(true);
+        }
     }
 
     /** Releases the reservation. */
     @Override
     public void close() {
-        closed.countDown();
-        Thread thread = renewer;
-        try {
-            if (thread != null) {
-                thread.join(RELEASE_TIMEOUT_MILLIS);
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        isClosed = true;
+        if (reservedId != null) {
+            task.request();
+            released.completeOnTimeout(false, RELEASE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
         }
     }
 }

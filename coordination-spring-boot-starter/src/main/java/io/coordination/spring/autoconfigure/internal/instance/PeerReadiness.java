@@ -74,8 +74,7 @@ public final class PeerReadiness implements ApplicationListener<AvailabilityChan
     }
 
     private void scheduleCheck(long version) {
-        var unused = instance.scheduler()
-                .at(instance.time().now().nanos() + POLL_INTERVAL_NANOS, () -> checkReadiness(version));
+        instance.scheduler().at(instance.time().now().nanos() + POLL_INTERVAL_NANOS, () -> checkReadiness(version));
     }
 
     private boolean isReady() {

@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure.internal.lifecycle;
 
+import io.coordination.runtime.Workers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -79,7 +80,8 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
         }
         everyStartAction.run();
         if (keepAliveThread == null && keepAliveCondition.getAsBoolean()) {
-            keepAliveThread = new Thread(CoordinationLifecycle::sleepUntilInterrupted, "coordination-keep-alive");
+            keepAliveThread =
+                    Workers.newThread("coordination-keep-alive", CoordinationLifecycle::sleepUntilInterrupted);
             keepAliveThread.setDaemon(false);
             keepAliveThread.start();
         }

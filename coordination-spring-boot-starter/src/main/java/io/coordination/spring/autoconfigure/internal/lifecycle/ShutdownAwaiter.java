@@ -7,6 +7,7 @@ import io.coordination.lock.LockStatus;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationState;
 import io.coordination.runtime.RunningBody;
+import io.coordination.runtime.Workers;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -100,9 +101,7 @@ public final class ShutdownAwaiter implements AutoCloseable {
 
     /** Runs the task on a new thread, because a pooled thread would outlive the application. */
     private static void startThread(Runnable task) {
-        Thread thread = new Thread(task, "coordination-shutdown");
-        thread.setDaemon(true);
-        thread.start();
+        Workers.newThread("coordination-shutdown", task).start();
     }
 
     /** Stops polling for work that is still running after the application has closed. */

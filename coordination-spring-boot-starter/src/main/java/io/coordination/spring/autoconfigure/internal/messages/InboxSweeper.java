@@ -3,8 +3,8 @@ package io.coordination.spring.autoconfigure.internal.messages;
 import io.coordination.causal.Outbox;
 import io.coordination.jdbc.InboxCleanup;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
-import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class InboxSweeper {
     private final Supplier<@Nullable Outbox> outbox;
     private final TimeSource time;
     private final Executor worker = Workers.onDemand("coordination-sweeper");
-    private final Alarm alarm;
+    private final SerialTask task;
 
     private volatile boolean hasListeners;
     private volatile boolean hasRenewedOwnRows;
@@ -61,10 +61,7 @@ public final class InboxSweeper {
         this.cleanups = SingletonSupplier.of(cleanups);
         this.outbox = outbox;
         this.time = time;
-        this.alarm = new Alarm(scheduler, () -> {
-            worker.execute(this::run);
-            return Alarm.NEVER;
-        });
+        this.task = new SerialTask("The inbox cleanup", this::run, worker, time, scheduler);
     }
 
     /**
@@ -75,12 +72,12 @@ public final class InboxSweeper {
     public void start(int listenerCount) {
         hasListeners = listenerCount > 0;
         nextSweepAt = time.nanos() + FIRST_SWEEP_DELAY_NANOS;
-        alarm.ringNoLaterThan(hasListeners ? time.nanos() : nextSweepAt);
+        task.requestAfter(Duration.ofNanos(hasListeners ? 0 : FIRST_SWEEP_DELAY_NANOS));
     }
 
     /** Records any newly used rows. Waits only briefly if the database is unavailable. */
     public CompletionStage<@Nullable Void> close() {
-        alarm.close();
+        task.cancel();
         return hasListeners
                 ? CompletableFuture.runAsync(() -> tryForEachCleanup(InboxCleanup::recordNewRows, Level.DEBUG), worker)
                         .completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -97,7 +94,7 @@ public final class InboxSweeper {
             nextSweepAt =
                     time.nanos() + HOUR_NANOS / 2 + ThreadLocalRandom.current().nextLong(HOUR_NANOS);
         }
-        alarm.ringNoLaterThan(hasListeners ? time.nanos() + RECORD_INTERVAL_NANOS : nextSweepAt);
+        task.requestAfter(Duration.ofNanos(hasListeners ? RECORD_INTERVAL_NANOS : nextSweepAt - time.nanos()));
     }
 
     private boolean tryForEachCleanup(Consumer<InboxCleanup> step, Level failureLevel) {

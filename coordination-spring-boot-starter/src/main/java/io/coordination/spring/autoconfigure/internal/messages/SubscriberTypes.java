@@ -29,7 +29,7 @@ public record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy
         PayloadCodec known = codec.get();
         PayloadChecks checks = known == null || type == Body.class ? null : known.checks();
         try {
-            Object unused = TypeNames.declaredBy(type);
+            TypeNames.declaredBy(type);
             List<String> problems = checks == null ? List.of() : checks.findProblems(type);
             if (!problems.isEmpty()) {
                 policy.report("The listener \"" + subscriber + "\"", String.join(" ", problems));

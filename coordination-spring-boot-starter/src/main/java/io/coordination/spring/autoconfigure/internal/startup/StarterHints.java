@@ -85,6 +85,9 @@ public final class StarterHints implements RuntimeHintsRegistrar {
                             "org.hibernate.event.spi." + event + "Event",
                             MemberCategory.INVOKE_PUBLIC_METHODS);
         }
+        hints.reflection()
+                .registerType(Thread.class, MemberCategory.INVOKE_PUBLIC_METHODS)
+                .registerTypeIfPresent(classLoader, "java.lang.Thread$Builder", MemberCategory.INVOKE_PUBLIC_METHODS);
         OPTIONAL_LIBRARY_CLASSES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
     }
 

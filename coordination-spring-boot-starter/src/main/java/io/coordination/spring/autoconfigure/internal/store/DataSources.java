@@ -1,38 +1,37 @@
 package io.coordination.spring.autoconfigure.internal.store;
 
-import io.coordination.jdbc.JdbcLeaseStore;
-import io.coordination.jdbc.JdbcStateStore;
 import io.coordination.jdbc.LockTable;
-import io.coordination.jdbc.StateTable;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.DatabaseProduct;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
+import io.coordination.jdbc.internal.schema.TableInitializer;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
-import io.coordination.spring.autoconfigure.internal.store.TableInitializer.Table;
-import java.sql.Connection;
-import java.sql.SQLException;
+import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Selects the databases that hold the coordination tables. {@code coordination.jdbc.data-source} may name a separate
- * data source for locks. The application's data and transactions then remain in its own data source.
+ * Selects the databases that hold the coordination tables. {@code coordination.jdbc.data-source} may name a separate data source for locks. The application's data and transactions then remain in its own data source.
  */
-public final class DataSources {
+public final class DataSources implements AutoCloseable {
 
     /** The maximum time to wait for a response from the database. */
     public static final Duration DATABASE_TIMEOUT = Duration.ofSeconds(5);
@@ -47,23 +46,26 @@ public final class DataSources {
     /** The application that owns the rows in tables shared by several applications. */
     public final String application;
 
+    private final String journalTable;
     private final ListableBeanFactory beans;
     private final SingletonSupplier<DataSource> r2dbcFallback;
-    private final SingletonSupplier<TableInitializer> lockTableInitializer =
-            SingletonSupplier.of(() -> tableInitializer(Table.LOCK, lockDataSource()));
+    private final Map<DataSource, TableInitializer> initializers = new ConcurrentHashMap<>();
+    private final Map<DataSource, Boolean> embedded = new ConcurrentHashMap<>();
     private volatile boolean lockSupportVerified;
 
     public DataSources(CoordinationProperties properties, Environment environment, ListableBeanFactory beans) {
         this.jdbc = properties.jdbc();
+        this.journalTable = properties.operations().durable().table();
         this.application = Objects.requireNonNullElseGet(
                 jdbc.application(), () -> environment.getProperty("spring.application.name", ""));
         this.beans = beans;
         this.r2dbcFallback = SingletonSupplier.of(() -> R2dbcDatabase.createDataSource(beans, environment));
     }
 
+    // ---- data sources
+
     /**
-     * Returns the data source for locks: the bean named by {@code coordination.jdbc.data-source}, or else the unique
-     * data source. For an application that uses only R2DBC, returns a fallback that is not a bean.
+     * Returns the data source for locks: the bean named by {@code coordination.jdbc.data-source}, or else the unique data source. For an application that uses only R2DBC, returns a fallback that is not a bean.
      */
     public DataSource lockDataSource() {
         if (jdbc.dataSource() == null
@@ -73,216 +75,51 @@ public final class DataSources {
         return NamedBean.find(DataSource.class, PROPERTY, jdbc.dataSource(), beans);
     }
 
-    /** Returns whether the lock data source is separate from the application's data source. */
-    boolean isDedicatedToLocks() {
-        return applicationDataSource() != null;
-    }
-
-    public LockTable lockTable() {
-        return new LockTable(jdbc.lockTable(), application);
-    }
-
-    /**
-     * Returns an initializer for a table. The initializer fails before creating the table if the application stores
-     * locks with JDBC and the database does not support them.
-     */
-    public TableInitializer tableInitializer(Table table, DataSource dataSource) {
-        return new TableInitializer(table, jdbc, dataSource, () -> {
-            if (beans.containsBeanDefinition("coordinationJdbcLeaseStore")) {
-                requireLockSupport();
-            }
-        });
-    }
-
-    public TableInitializer lockTableInitializer() {
-        return lockTableInitializer.obtain();
-    }
-
-    /** Creates the lock table, unless an initializer bean is responsible for it. */
-    public void createLockTable() {
-        if (!beans.containsBean(LOCK_TABLE_BEAN)) {
-            runInitializer(lockTableInitializer(), jdbc.lockTable());
-        }
-    }
-
-    private void requireLockSupport() {
-        if (lockSupportVerified) {
-            return;
-        }
-        try (Connection connection = lockDataSource().getConnection()) {
-            JdbcLeaseStore.checkDatabase(connection);
-            lockSupportVerified = true;
-        } catch (IllegalStateException unsupported) {
-            throw new InvalidConfigurationPropertyValueException(
-                    "coordination.store", "jdbc", String.valueOf(unsupported.getMessage()));
-        } catch (SQLException unavailable) {
-            throw new CannotGetJdbcConnectionException("The lock database does not respond", unavailable);
-        }
-    }
-
     /** Returns the data source on which the application's transactions run. */
     public DataSource forApplication() {
-        DataSource applicationDataSource = applicationDataSource();
-        return applicationDataSource == null ? lockDataSource() : applicationDataSource;
+        return Objects.requireNonNullElseGet(applicationDataSource(), this::lockDataSource);
+    }
+
+    /** Returns the application's data source if it differs from the lock data source, otherwise null. */
+    @Nullable
+    DataSource applicationDataSource() {
+        DataSource dataSource = uniqueDataSource();
+        return dataSource == lockDataSource() ? null : dataSource;
+    }
+
+    @Nullable
+    DataSource uniqueDataSource() {
+        return beans.getBeanProvider(DataSource.class).getIfUnique();
     }
 
     /** Returns all data sources whose transactions may need the table, and creates the table where it is missing. */
-    public List<DataSource> forTransactions(Table table) {
+    public List<DataSource> forTransactions(Feature feature) {
         DataSource applicationDataSource = applicationDataSource();
         if (applicationDataSource == null) {
             return List.of(lockDataSource());
         }
-        tryCreateTable(table, applicationDataSource);
+        tryCreateTables(feature, applicationDataSource);
         return List.of(lockDataSource(), applicationDataSource);
     }
 
     /**
-     * Returns the data source for shared states. This is normally the application's data source, so that states change
-     * within its transactions. However, all instances must find a state in the same place, so states stay in the lock
-     * data source if it already has the state table. The exception is when that table is empty and the application's
-     * data source contains states.
-     */
-    public DataSource forStates() {
-        DataSource lockDataSource = lockDataSource();
-        DataSource applicationDataSource = applicationDataSource();
-        if (applicationDataSource == null
-                || mayHaveStateTable(lockDataSource) && !mayHaveStatesOnlyIn(applicationDataSource, lockDataSource)) {
-            return lockDataSource;
-        }
-        tryCreateTable(Table.STATE, applicationDataSource);
-        return mayHaveStateTable(applicationDataSource) ? applicationDataSource : lockDataSource;
-    }
-
-    /**
-     * {@return the data source that already has the shared state table, or {@code null} if there is none} Used by
-     * applications that store their locks in Redis.
+     * {@return whether the lock database may have notifications, judging by its URL or else by a connection; true if it does not respond}
      *
-     * @throws DataAccessException if a database does not respond
+     * @throws InvalidConfigurationPropertyValueException if the data source cannot provide a connection, for example because it routes by tenant or user and has no default
      */
-    @Nullable
-    DataSource findStateDataSource() {
-        DataSource lockDataSource = jdbc.dataSource() == null ? null : lockDataSource();
-        DataSource uniqueDataSource = beans.getBeanProvider(DataSource.class).getIfUnique();
-        return Stream.of(lockDataSource, uniqueDataSource)
-                .filter(Objects::nonNull)
-                .filter(this::hasStateTable)
-                .findFirst()
-                .orElse(null);
-    }
-
-    public JdbcStateStore stateStore(DataSource dataSource) {
-        return new JdbcStateStore(dataSource, new StateTable(jdbc.stateTable(), application));
-    }
-
-    /** Creates the mailbox table in the lock data source if it is missing. */
-    public void createMailboxTable() {
-        tryCreateTable(Table.MAILBOX, lockDataSource());
-    }
-
-    /** Returns the application's data source if it differs from the lock data source, otherwise null. */
-    private @Nullable DataSource applicationDataSource() {
-        DataSource dataSource = beans.getBeanProvider(DataSource.class).getIfUnique();
-        return dataSource == lockDataSource() ? null : dataSource;
-    }
-
-    /**
-     * Creates a table, and only logs a failure: the application may be allowed to create tables only in the lock
-     * database, and may not need the table in the given data source.
-     */
-    private void tryCreateTable(Table table, DataSource dataSource) {
-        try {
-            runInitializer(tableInitializer(table, dataSource), table.name(jdbc));
-        } catch (InvalidConfigurationPropertyValueException unsupported) {
-            throw unsupported;
-        } catch (RuntimeException e) {
-            if (table == Table.MAILBOX) {
-                log.debug(
-                        "The mailbox table could not be created. The mailbox logs a warning if it needs the"
-                                + " table.",
-                        e);
-                return;
-            }
-            log.warn(
-                    "A table could not be created in the application's DataSource, which differs from"
-                            + " the one named by coordination.jdbc.data-source."
-                            + " The exception names the schema script. Run that script if transactions on this"
-                            + " DataSource use the fencing guard, exactly-once messages or shared states.",
-                    e);
-        }
-    }
-
-    /**
-     * Creates the tables of durable operations. Returns whether they may still be missing because the database did not
-     * respond.
-     */
-    public boolean createJournalTables(String name) {
-        TableInitializer tableInitializer =
-                new TableInitializer(Table.OPERATION, name, jdbc, forApplication(), () -> {}, TableChange.ALL);
-        runInitializer(tableInitializer, name);
-        return tableInitializer.isDeferred();
-    }
-
-    /** Creates the table of scheduled jobs in the same database as the lock table. */
-    public TableInitializer createJobTable() {
-        TableInitializer tableInitializer = new TableInitializer(Table.JOB, jdbc, lockDataSource(), () -> {});
-        runInitializer(tableInitializer, jdbc.jobTable());
-        return tableInitializer;
-    }
-
-    private void runInitializer(TableInitializer tableInitializer, String table) {
-        if (beans instanceof DefaultSingletonBeanRegistry registry) {
-            // The initializer is not a bean, and may keep waiting for the database until the application shuts down
-            registry.registerDisposableBean("own " + table, tableInitializer);
-        }
-        boolean unused = tableInitializer.initializeDatabase();
-    }
-
-    /**
-     * Returns whether the state table exists. Also returns true if the database does not respond, because a state that
-     * is looked up in the wrong database would be reset to its initial value.
-     */
-    private boolean mayHaveStateTable(DataSource dataSource) {
-        try {
-            return hasStateTable(dataSource);
-        } catch (DataAccessException unavailable) {
-            log.warn("The database that may contain the table {} does not respond.", jdbc.stateTable(), unavailable);
-            return true;
-        }
-    }
-
-    private boolean mayHaveStatesOnlyIn(DataSource applicationDataSource, DataSource lockDataSource) {
-        boolean isLockDatabaseEmpty = false;
-        try {
-            isLockDatabaseEmpty =
-                    StateTableStatus.detect(lockDataSource, jdbc.stateTable()) == StateTableStatus.EMPTY_TABLE;
-            return isLockDatabaseEmpty
-                    && StateTableStatus.detect(applicationDataSource, jdbc.stateTable()) == StateTableStatus.PRESENT;
-        } catch (DataAccessException unavailable) {
-            log.debug("Could not determine whether a database contains shared states", unavailable);
-            return isLockDatabaseEmpty;
-        }
-    }
-
-    private boolean hasStateTable(DataSource dataSource) {
-        return StateTableStatus.detect(dataSource, jdbc.stateTable()) != StateTableStatus.NO_TABLE;
-    }
-
-    /**
-     * {@return whether the lock data source may be PostgreSQL, judging by its URL or else by a connection; true if the
-     * database does not respond}
-     *
-     * @throws InvalidConfigurationPropertyValueException if the data source cannot provide a connection, for example
-     *     because it routes by tenant or user and the startup thread has neither
-     */
-    boolean mayBePostgres() {
+    boolean mayHaveNotifications() {
         DataSource dataSource = lockDataSource();
-        Optional<Boolean> isPostgresUrl = PoolAddress.isPostgres(dataSource);
-        if (isPostgresUrl.isPresent()) {
-            return isPostgresUrl.get();
+        Optional<DatabaseProduct> product = PoolAddress.readUrl(dataSource).flatMap(DatabaseProduct::ofUrl);
+        if (product.isPresent() || initializer(dataSource).outage() != null) {
+            return product.map(DatabaseProduct::hasNotifications).orElse(true);
         }
-        try (Connection connection = dataSource.getConnection()) {
-            return "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
-        } catch (SQLException unavailable) {
+        try {
+            return Database.of(dataSource, DATABASE_TIMEOUT, Database.Explainer.NONE)
+                    .call(Session::product)
+                    .filter(DatabaseProduct::hasNotifications)
+                    .isPresent();
+        } catch (DataAccessException unavailable) {
+            initializer(dataSource).onFailure(unavailable);
             return true;
         } catch (RuntimeException failure) {
             throw new InvalidConfigurationPropertyValueException(
@@ -292,5 +129,95 @@ public final class DataSources {
                             + ". If it selects a database by tenant or user, name a DataSource for a single"
                             + " database here, so that all instances share its locks.");
         }
+    }
+
+    // ---- tables
+
+    public LockTable lockTable() {
+        return new LockTable(jdbc.lockTable(), application);
+    }
+
+    public TableSet tables(Feature feature) {
+        return new TableSet(
+                feature,
+                switch (feature) {
+                    case LOCK -> jdbc.lockTable();
+                    case FENCE -> jdbc.fenceTable();
+                    case INBOX -> jdbc.inboxTable();
+                    case STATE -> jdbc.stateTable();
+                    case MAILBOX -> jdbc.mailboxTable();
+                    case OUTBOX, TOPICS -> jdbc.outboxTable();
+                    case OPERATION -> journalTable;
+                    case JOB -> jdbc.jobTable();
+                });
+    }
+
+    /** Its initializer creates no table if the application stores locks with JDBC, and their database does not support them. */
+    public TableInitializer initializer(DataSource dataSource) {
+        return initializers.computeIfAbsent(
+                dataSource, key -> new TableInitializer(dataSource, this::requireLockSupport, TableChange.ALL));
+    }
+
+    /** Creates the tables of a feature if {@code initialize-schema} asks for that. Returns whether it does. */
+    public boolean createTables(Feature feature, DataSource dataSource) {
+        SchemaInitialization mode = jdbc.initializeSchema();
+        if (mode == SchemaInitialization.NEVER || mode == SchemaInitialization.EMBEDDED && !isEmbedded(dataSource)) {
+            return false;
+        }
+        try {
+            initializer(dataSource).create(tables(feature));
+        } catch (InvalidConfigurationPropertyValueException unsupported) {
+            if (mode == SchemaInitialization.ALWAYS || !unsupported.getName().equals(TableInitializer.PROPERTY)) {
+                throw unsupported;
+            }
+            // An application that only has the starter on its class path must start on any embedded database
+            log.info(unsupported.getReason());
+        }
+        return true;
+    }
+
+    /** Creates tables, and only logs a failure: the application may be allowed to create tables only in the lock database, and may not need them in the given data source. */
+    void tryCreateTables(Feature feature, DataSource dataSource) {
+        try {
+            createTables(feature, dataSource);
+        } catch (InvalidConfigurationPropertyValueException unsupported) {
+            throw unsupported;
+        } catch (RuntimeException e) {
+            log.warn(
+                    "A table could not be created in the application's DataSource, which differs from"
+                            + " the one named by coordination.jdbc.data-source."
+                            + " The exception names the schema script. Run that script if transactions on this"
+                            + " DataSource use the fencing guard, exactly-once messages or shared states.",
+                    e);
+        }
+    }
+
+    public boolean isEmbedded(DataSource dataSource) {
+        Boolean known = embedded.get(dataSource);
+        if (known == null) {
+            known = PoolAddress.isEmbedded(dataSource);
+            embedded.put(dataSource, known);
+        }
+        return known;
+    }
+
+    private void requireLockSupport() {
+        if (lockSupportVerified || !beans.containsBeanDefinition("coordinationJdbcLeaseStore")) {
+            return;
+        }
+        try {
+            initializer(lockDataSource())
+                    .database()
+                    .run(session -> session.dialect().requireLockSupport(session));
+            lockSupportVerified = true;
+        } catch (IllegalStateException unsupported) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "coordination.store", "jdbc", String.valueOf(unsupported.getMessage()));
+        }
+    }
+
+    @Override
+    public void close() {
+        initializers.values().forEach(TableInitializer::close);
     }
 }

@@ -3,12 +3,12 @@ package io.coordination.spring.autoconfigure.internal.store;
 import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.jdbc.PostgresWakeUps;
+import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.WakeUps;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ClassUtils;
 
 /**
  * Notifies waiters that a lock in the database is free. In order of preference, it uses the links between listed
@@ -24,13 +24,13 @@ public record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgr
             @Nullable Channel channel, DataSources dataSources, LockConnections connections, ProcessId self) {
         // Check the database type even if there is a channel, because the check also rejects a DataSource that provides
         // no connection at startup
-        boolean mayBePostgres = dataSources.mayBePostgres();
+        boolean mayBePostgres = dataSources.mayHaveNotifications();
         if (channel != null) {
             return new JdbcWakeUps(SharedWakeUps.over(channel, self), null, mayBePostgres);
         }
-        if (mayBePostgres && ClassUtils.isPresent("org.postgresql.PGConnection", JdbcWakeUps.class.getClassLoader())) {
+        if (mayBePostgres && DatabaseProduct.hasNotificationDriver()) {
             PostgresWakeUps postgres = new PostgresWakeUps(
-                    connections.statements(), connections.dedicated(), self, DataSources.DATABASE_TIMEOUT);
+                    connections.dataSource(), connections.dataSource(), self, DataSources.DATABASE_TIMEOUT);
             return new JdbcWakeUps(postgres.wakeUps(), postgres, true);
         }
         return new JdbcWakeUps(SharedWakeUps.partial(self), null, mayBePostgres);

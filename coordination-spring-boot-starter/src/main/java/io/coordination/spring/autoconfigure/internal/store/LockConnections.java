@@ -1,26 +1,57 @@
 package io.coordination.spring.autoconfigure.internal.store;
 
 import io.coordination.jdbc.DedicatedConnections;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableInitializer;
+import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockStatus;
+import io.coordination.lock.Resource;
+import java.util.List;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * The connection sources of the lock store.
- *
- * @param dedicated connections derived from the DataSource of the locks
- * @param statements the DataSource on which lock statements run: {@code dedicated}, or the DataSource that the
- *     application has dedicated to locks
- */
-public record LockConnections(DedicatedConnections dedicated, DataSource statements) implements AutoCloseable {
+/** The connections of the lock store. A separate type, because a bean of the type DataSource would change the application. */
+public record LockConnections(DedicatedConnections dataSource) implements AutoCloseable {
 
-    public static LockConnections of(DataSources dataSources) {
-        DedicatedConnections dedicated =
-                new DedicatedConnections(dataSources.lockDataSource(), dataSources.lockTable());
-        return new LockConnections(
-                dedicated, dataSources.isDedicatedToLocks() ? dataSources.lockDataSource() : dedicated);
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    public static LockConnections of(DataSources databases) {
+        DataSource source = databases.lockDataSource();
+        DedicatedConnections connections = databases.applicationDataSource() == null
+                ? new DedicatedConnections(source, databases.lockTable())
+                : new DedicatedConnections(
+                        source,
+                        databases.lockTable(),
+                        reason -> log.info(
+                                "Locks borrow the connections of the DataSource that coordination.jdbc.data-source names, because they cannot open their own: {}. Do not use it for other work.",
+                                reason));
+        TableInitializer initializer = databases.initializer(source);
+        TableSet tables = databases.tables(Feature.LOCK);
+        connections.connections().requireFirst(() -> initializer.requireCreated(tables));
+
+        return new LockConnections(connections);
+    }
+
+    /** Ends all leases when the data source switches to another database, which would grant their locks again. */
+    public void endLeasesOnSwitch(DistributedLockManager locks) {
+        dataSource.connections().onSwitch(() -> endLeases(locks));
+    }
+
+    private static void endLeases(DistributedLockManager locks) {
+        List<Resource> held = locks.locks().stream()
+                .filter(lock -> lock.held() != null)
+                .map(LockStatus::resource)
+                .toList();
+        log.warn(
+                "The DataSource of the locks leads to another database now. Locks follow it, and the {} leases from the former database are revoked. Switch all instances at once: until then, they do not see each other's locks.",
+                held.size());
+        held.forEach(locks::revoke);
     }
 
     @Override
     public void close() {
-        dedicated.close();
+        dataSource.close();
     }
 }

@@ -1,10 +1,10 @@
 package io.coordination.spring.autoconfigure.internal.store;
 
+import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.jdbc.DataSourceBuilder;
-import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.util.ClassUtils;
@@ -21,19 +21,12 @@ public final class PoolAddress {
 
     private PoolAddress() {}
 
-    /** Whether the URL refers to an in-memory database in this JVM. Returns false if the URL is unknown. */
-    public static boolean isEmbedded(@Nullable SimpleDriverDataSource settings) {
-        if (settings == null || settings.getDriver() == null) {
-            return false;
+    /** Whether the database is in the memory of this JVM. Opens a connection only if the URL is unknown. */
+    static boolean isEmbedded(DataSource pool) {
+        SimpleDriverDataSource settings = readConnectionSettings(pool);
+        if (settings != null && settings.getDriver() != null) {
+            return hasEmbeddedUrl(pool);
         }
-        return HAS_BOOT_JDBC
-                ? EmbeddedDatabaseConnection.isEmbedded(
-                        settings.getDriver().getClass().getName(), settings.getUrl())
-                : String.valueOf(settings.getUrl()).startsWith("jdbc:h2:mem:");
-    }
-
-    /** Uses a connection to check whether the database is embedded. Returns false if the database does not respond. */
-    static boolean isEmbeddedByConnection(DataSource pool) {
         try {
             return HAS_BOOT_JDBC && EmbeddedDatabaseConnection.isEmbedded(pool);
         } catch (RuntimeException unavailable) {
@@ -41,19 +34,24 @@ public final class PoolAddress {
         }
     }
 
-    /** Whether the URL refers to PostgreSQL, or empty if the URL does not identify the database. */
-    static Optional<Boolean> isPostgres(DataSource pool) {
-        Optional<String> url = Optional.ofNullable(readConnectionSettings(pool)).map(SimpleDriverDataSource::getUrl);
-        if (!HAS_BOOT_JDBC) {
-            return url.map(jdbcUrl -> jdbcUrl.contains(":postgresql:"));
+    /** Whether the URL refers to an in-memory database in this JVM. Returns false if the URL is unknown. */
+    public static boolean hasEmbeddedUrl(DataSource pool) {
+        SimpleDriverDataSource settings = readConnectionSettings(pool);
+        if (settings == null || settings.getDriver() == null) {
+            return false;
         }
-        return url.map(DatabaseDriver::fromJdbcUrl)
-                .filter(driver -> driver != DatabaseDriver.UNKNOWN)
-                .map(driver -> driver == DatabaseDriver.POSTGRESQL);
+        return HAS_BOOT_JDBC
+                ? EmbeddedDatabaseConnection.isEmbedded(
+                        settings.getDriver().getClass().getName(), settings.getUrl())
+                : DatabaseProduct.isInMemory(String.valueOf(settings.getUrl()));
+    }
+
+    static Optional<String> readUrl(DataSource pool) {
+        return Optional.ofNullable(readConnectionSettings(pool)).map(SimpleDriverDataSource::getUrl);
     }
 
     /** Returns the connection settings of the pool, or null if they cannot be determined. */
-    public static @Nullable SimpleDriverDataSource readConnectionSettings(DataSource pool) {
+    private static @Nullable SimpleDriverDataSource readConnectionSettings(DataSource pool) {
         if (!HAS_BOOT_JDBC) {
             return pool instanceof SimpleDriverDataSource direct ? direct : null;
         }

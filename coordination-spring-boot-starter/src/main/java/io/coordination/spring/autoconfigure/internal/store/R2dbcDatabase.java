@@ -116,7 +116,7 @@ final class R2dbcDatabase {
         ConnectionFactoryOptions options = optionsCapable.getOptions();
         Map<String, Object> byName = new HashMap<>();
         // The options cannot be iterated directly, so collect them through the filter of Builder.from()
-        Object unused = ConnectionFactoryOptions.builder().from(options, option -> {
+        ConnectionFactoryOptions.builder().from(options, option -> {
             byName.put(option.name(), options.getRequiredValue(option));
             return false;
         });

@@ -20,34 +20,33 @@ public final class RedisOrJdbcStateStore implements SharedStateStore {
     private static final Logger log = LoggerFactory.getLogger(RedisOrJdbcStateStore.class);
 
     private final RedisStateStore redis;
-    private final DataSources dataSources;
+    private final StateDataSources dataSources;
     private volatile @Nullable SharedStateStore resolvedStore;
 
     public RedisOrJdbcStateStore(RedisStateStore redis, DataSources dataSources) {
         this.redis = redis;
-        this.dataSources = dataSources;
+        this.dataSources = new StateDataSources(dataSources);
     }
 
     private SharedStateStore resolveStore() {
         SharedStateStore store = resolvedStore;
         if (store == null) {
-            DataSource database = dataSources.findStateDataSource();
+            DataSource database = dataSources.findExisting();
             if (database == null) {
                 store = redis;
-            } else if (StateTableStatus.detect(database, dataSources.jdbc.stateTable()) == StateTableStatus.EMPTY_TABLE
-                    && redis.hasStates()) {
+            } else if (dataSources.status(database) == StateTableStatus.EMPTY_TABLE && redis.hasStates()) {
                 store = redis;
                 log.warn(
                         "Shared states stay in Redis because the table {} is empty."
                                 + " Drop that table: instances of releases 0.1 and 0.2 would use it, and so"
                                 + " would this instance if the table had a row or Redis had no state.",
-                        dataSources.jdbc.stateTable());
+                        dataSources.databases().jdbc.stateTable());
             } else {
-                store = dataSources.stateStore(database);
+                store = dataSources.createStore(database);
                 log.info(
                         "Shared states stay in the database because it has the table {}."
                                 + " To store them in Redis, drop that table while no instance is running.",
-                        dataSources.jdbc.stateTable());
+                        dataSources.databases().jdbc.stateTable());
             }
             resolvedStore = store;
         }

@@ -1,34 +1,41 @@
 package io.coordination.spring.autoconfigure.internal.store;
 
-import org.springframework.beans.factory.DisposableBean;
+import io.coordination.jdbc.internal.schema.Feature;
+import javax.sql.DataSource;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 
 /**
- * Runs a {@link TableInitializer} as a bean. Spring Boot recognizes the superclass, and creates this bean after the
- * migrations and before the beans that use the database. This is a separate class because the superclass is not
- * available in an R2DBC application.
+ * Creates the tables of a feature as a bean. Spring Boot recognizes the superclass, and creates this bean after the migrations and before the beans that use the database. The superclass is not available in an R2DBC application.
  */
-public final class TableInitializerBean extends DataSourceScriptDatabaseInitializer implements DisposableBean {
+public final class TableInitializerBean extends DataSourceScriptDatabaseInitializer {
 
-    private final TableInitializer initializer;
+    private final DataSources databases;
+    private final Feature feature;
+    private final DataSource target;
 
-    public TableInitializerBean(TableInitializer initializer) {
-        super(initializer.dataSource(), new DatabaseInitializationSettings());
-        this.initializer = initializer;
+    public TableInitializerBean(DataSources databases, Feature feature, DataSource target) {
+        super(target, new DatabaseInitializationSettings());
+        this.databases = databases;
+        this.feature = feature;
+        this.target = target;
     }
 
-    public TableInitializer initializer() {
-        return initializer;
+    public DataSource target() {
+        return target;
+    }
+
+    public boolean isEmbedded() {
+        return databases.isEmbedded(target);
+    }
+
+    /** See {@link TableInitializer#requireCreated}. */
+    public void requireCreated() {
+        databases.initializer(target).requireCreated(databases.tables(feature));
     }
 
     @Override
     public boolean initializeDatabase() {
-        return initializer.initializeDatabase();
-    }
-
-    @Override
-    public void destroy() {
-        initializer.destroy();
+        return databases.createTables(feature, target);
     }
 }

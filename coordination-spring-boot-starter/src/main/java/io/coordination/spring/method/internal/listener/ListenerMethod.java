@@ -2,9 +2,9 @@ package io.coordination.spring.method.internal.listener;
 
 import io.coordination.causal.MessageHandler;
 import io.coordination.causal.ReceivedMessage;
+import io.coordination.spring.method.BlockingCoroutine;
 import io.coordination.spring.method.internal.declaration.ProxyMethod;
 import io.coordination.spring.method.internal.declaration.Signatures;
-import io.coordination.spring.method.internal.kotlin.BlockingCoroutine;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;

@@ -1,11 +1,11 @@
 package io.coordination.spring.method.internal.operation;
 
 import io.coordination.operation.RollbackContext;
+import io.coordination.spring.method.BlockingCoroutine;
 import io.coordination.spring.method.internal.declaration.MethodNames;
 import io.coordination.spring.method.internal.declaration.ProxyMethod;
 import io.coordination.spring.method.internal.declaration.ReturnType;
 import io.coordination.spring.method.internal.declaration.Signatures;
-import io.coordination.spring.method.internal.kotlin.BlockingCoroutine;
 import io.coordination.spring.method.internal.reactive.Publishers;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -59,7 +59,7 @@ public record RollbackMethod(Method method, int arguments, boolean takesCause) {
         }
         if (result instanceof CompletionStage<?> stage) {
             try {
-                Object unused = stage.toCompletableFuture().get();
+                stage.toCompletableFuture().get();
             } catch (ExecutionException wrapper) {
                 throw wrapper.getCause() instanceof Exception cause ? cause : wrapper;
             }

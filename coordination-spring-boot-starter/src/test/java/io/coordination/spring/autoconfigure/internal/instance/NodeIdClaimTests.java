@@ -9,6 +9,7 @@ import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.redis.RealRedis;
 import io.coordination.redis.RedisRegistry;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.autoconfigure.CoordinationDiscoveryAutoConfiguration;
 import io.coordination.spring.autoconfigure.LostWakeUpsTests;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
@@ -80,6 +82,7 @@ class NodeIdClaimTests {
         String host = NodeName.localHostName(System.getenv());
         keepRegistered(host);
         ApplicationContextRunner application = LostWakeUpsTests.CONTEXT_RUNNER
+                .withConfiguration(AutoConfigurations.of(CoordinationDiscoveryAutoConfiguration.class))
                 .withPropertyValues("coordination.store=redis", "coordination.redis.prefix=" + prefix)
                 .withBean(
                         RedisConnectionFactory.class,
@@ -112,12 +115,12 @@ class NodeIdClaimTests {
     }
 
     @Test
-    void reservationIsReleasedAfterStartup() {
+    void reservationIsReleasedOnClose() {
         NodeIdClaim claim = new NodeIdClaim(registry, registry);
         claimName(claim, containerHostNames("host"));
         assertThat(registry.reserve("host", OTHER_CLAIMANT, HOUR).claimant()).isNotEqualTo(OTHER_CLAIMANT);
 
-        claim.start();
+        claim.close();
 
         StoreBackedInstances.eventually(
                 () -> assertThat(registry.reserve("host", OTHER_CLAIMANT, HOUR).claimant())

@@ -1,9 +1,10 @@
 package io.coordination.spring.autoconfigure;
 
-import java.util.Map;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableChange;
+import io.coordination.jdbc.internal.schema.TableInitializer;
+import io.coordination.jdbc.internal.schema.TableSet;
 import javax.sql.DataSource;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /**
  * Creates the tables as {@code initialize-schema: always} does, including those that an application creates only on
@@ -14,11 +15,10 @@ public final class AutomaticTables {
     private AutomaticTables() {}
 
     public static void create(DataSource dataSource) {
-        var properties = new MapConfigurationPropertySource(Map.of("jdbc.initialize-schema", "always"));
-        CoordinationProperties.Jdbc jdbc =
-                new Binder(properties).bindOrCreate("jdbc", CoordinationProperties.Jdbc.class);
-        for (TableInitializer.Table table : TableInitializer.Table.values()) {
-            boolean unused = new TableInitializer(table, jdbc, dataSource, () -> {}).initializeDatabase();
+        for (Feature feature : Feature.values()) {
+
+            new TableInitializer(dataSource, () -> {}, TableChange.ALL)
+                    .create(new TableSet(feature, feature.defaultName));
         }
     }
 }

@@ -1,0 +1,26 @@
+package io.coordination.jdbc.internal.connection;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** A source of connections in auto-commit mode, outside the caller's transaction. Thread-safe. */
+public interface Connections {
+
+    /** Renewals have a reserved connection, if the source can reserve one. */
+    enum Purpose {
+        RENEWAL,
+        OTHER
+    }
+
+    /** @param timeout the network timeout of the connection */
+    <T> T execute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException;
+
+    /** Returns a connection that the caller may keep, and must close. */
+    Connection open() throws SQLException;
+
+    /** See {@link io.coordination.lock.LeaseStore#bottleneck}. */
+    @Nullable
+    String describeBottleneck();
+}

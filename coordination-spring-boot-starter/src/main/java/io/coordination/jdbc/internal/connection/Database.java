@@ -1,0 +1,179 @@
+package io.coordination.jdbc.internal.connection;
+
+import io.coordination.jdbc.DedicatedConnections;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Runs the starter's statements. It provides the connection with its timeout and dialect, and explains failures. Work outside the caller's transaction is repeated after a deadlock or a similar failure, so it must be idempotent. Thread-safe.
+ */
+public final class Database {
+
+    private static final int MAX_ATTEMPTS = 5;
+    private static final long MIN_BACKOFF = TimeUnit.MILLISECONDS.toNanos(2);
+
+    /** Replaces a failure with one that tells the user what to do. */
+    @FunctionalInterface
+    public interface Explainer {
+        Explainer NONE = (session, failure) -> failure;
+
+        DataAccessException explain(Session session, DataAccessException failure);
+    }
+
+    private final Connections connections;
+    private final Duration timeout;
+    private final Explainer explainer;
+
+    /** Spring looks up a thread's connection by data source, and the caller's transaction is never bound to this one. */
+    private final DataSource key = new ThreadBoundDataSource();
+
+    /** @param timeout the maximum time to wait for a response */
+    public Database(Connections connections, Duration timeout, Explainer explainer) {
+        this.connections = connections;
+        this.timeout = timeout;
+        this.explainer = explainer;
+    }
+
+    /** Returns the database to which the data source leads on a thread without a tenant. */
+    public static Database of(DataSource dataSource, Duration timeout, Explainer explainer) {
+        return new Database(
+                dataSource instanceof DedicatedConnections dedicated
+                        ? dedicated.connections()
+                        : BorrowedConnections.ofStore(dataSource),
+                timeout,
+                explainer);
+    }
+
+    /** Runs statements in auto-commit mode. */
+    public void run(Consumer<Session> statements) {
+        call(session -> {
+            statements.accept(session);
+            return session;
+        });
+    }
+
+    public <T> T call(Function<Session, T> statements) {
+        return call(Purpose.OTHER, statements);
+    }
+
+    public <T> T call(Purpose purpose, Function<Session, T> statements) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return connections.execute(purpose, timeout, connection -> callOn(connection, statements));
+            } catch (SQLException failure) {
+                throw new CannotGetJdbcConnectionException(
+                        "Failed to obtain a connection outside the caller's transaction", failure);
+            } catch (DataAccessException failure) {
+                if (attempt == MAX_ATTEMPTS || !SqlErrors.isRetryable(failure)) {
+                    throw failure;
+                }
+                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MIN_BACKOFF << attempt) + 1);
+            }
+        }
+    }
+
+    /** Runs statements that need no shared transaction, in as few round trips as possible. */
+    public <T> T pipeline(Purpose purpose, Commit commit, Function<Statements, T> body) {
+        return call(purpose, session -> Statements.runWithoutTransaction(session, commit, body));
+    }
+
+    /** Like {@link #pipeline}, in a transaction that the given statements begin. */
+    public <T> T inOwnTransaction(
+            Purpose purpose, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
+        return call(purpose, session -> Statements.runInTransaction(session, begin, body));
+    }
+
+    /** Runs statements in a transaction that the driver begins, which works on any database. */
+    public <T> T inOwnTransaction(Function<Session, T> statements) {
+        TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(key));
+        return call(session -> Objects.requireNonNull(transaction.execute(status -> statements.apply(session))));
+    }
+
+    /** Runs statements once in the calling thread's transaction on the data source, with a temporary network timeout. */
+    <T> T inCallersTransaction(DataSource dataSource, Function<Session, T> statements) {
+        return Objects.requireNonNull(new JdbcTemplate(dataSource, true)
+                .execute((Connection connection) -> Timeouts.runWithTimeout(
+                        connection, () -> explained(new Session(dataSource, connection), statements))));
+    }
+
+    /** Runs statements on a connection that belongs to the caller, with a temporary network timeout. */
+    public static void runOn(Connection connection, Consumer<Session> statements) throws SQLException {
+        Session session = new Session(new SingleConnectionDataSource(connection, true), connection);
+        Timeouts.runWithTimeout(connection, () -> {
+            statements.accept(session);
+            return session;
+        });
+    }
+
+    /** Returns a connection that the caller may keep, and must close. */
+    public Connection openConnection() throws SQLException {
+        Connection connection = connections.open();
+        try {
+            Timeouts.setTimeout(connection, Math.toIntExact(timeout.toMillis()));
+            connection.setAutoCommit(true);
+            return connection;
+        } catch (SQLException | RuntimeException failure) {
+            JdbcUtils.closeConnection(connection);
+            throw failure;
+        }
+    }
+
+    /** See {@link io.coordination.lock.LeaseStore#bottleneck}. */
+    public @Nullable String describeBottleneck() {
+        return connections.describeBottleneck();
+    }
+
+    private <T> T callOn(Connection connection, Function<Session, T> statements) {
+        TransactionSynchronizationManager.bindResource(key, new ConnectionHolder(connection));
+        try {
+            return explained(new Session(key, connection), statements);
+        } finally {
+            TransactionSynchronizationManager.unbindResource(key);
+        }
+    }
+
+    private <T> T explained(Session session, Function<Session, T> statements) {
+        try {
+            return statements.apply(session);
+        } catch (DataAccessException failure) {
+            throw explainer.explain(session, failure);
+        }
+    }
+
+    /** Has only the connection that is bound to it. */
+    private static final class ThreadBoundDataSource extends AbstractDataSource {
+        @Override
+        public Connection getConnection() throws SQLException {
+            throw new SQLException("A session must not be used after its call has returned.");
+        }
+
+        @Override
+        public Connection getConnection(String username, String password) throws SQLException {
+            return getConnection();
+        }
+    }
+}

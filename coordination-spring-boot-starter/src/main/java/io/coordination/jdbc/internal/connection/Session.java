@@ -1,0 +1,63 @@
+package io.coordination.jdbc.internal.connection;
+
+import io.coordination.jdbc.internal.dialect.Catalog;
+import io.coordination.jdbc.internal.dialect.DatabaseProduct;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Runs statements on one connection. Valid only during the call of {@link Database} that has provided it. */
+public final class Session extends JdbcTemplate {
+
+    private final Connection connection;
+    private @Nullable Dialect dialect;
+
+    /** @param dataSource provides this connection on the calling thread */
+    Session(DataSource dataSource, Connection connection) {
+        super(dataSource, true);
+        this.connection = connection;
+    }
+
+    public Dialect dialect() {
+        if (dialect == null) {
+            dialect = ask(Dialect::of);
+        }
+        return dialect;
+    }
+
+    /** Returns the connection, which the caller must not close. */
+    public Connection connection() {
+        return connection;
+    }
+
+    /** Returns the URL without its parameters. */
+    public String url() {
+        return ask(Destination::urlOf);
+    }
+
+    public String catalogName() {
+        return ask(open -> String.valueOf(open.getCatalog()));
+    }
+
+    /** Empty if the database is not supported. */
+    public Optional<DatabaseProduct> product() {
+        return ask(DatabaseProduct::of);
+    }
+
+    /** Returns the queries for tables and columns, or empty if the database is not supported. */
+    public Optional<Catalog> catalog() {
+        return product().map(Catalog::of);
+    }
+
+    private <T> T ask(ConnectionWork<T> question) {
+        try {
+            return question.execute(connection);
+        } catch (SQLException failure) {
+            throw translateException("Inspecting a connection", null, failure);
+        }
+    }
+}

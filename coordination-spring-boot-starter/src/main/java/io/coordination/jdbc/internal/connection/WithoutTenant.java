@@ -1,0 +1,33 @@
+package io.coordination.jdbc.internal.connection;
+
+import io.coordination.runtime.Workers;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+
+/** Runs a call on a thread without thread-locals, so that a data source cannot choose the database of the caller's tenant. */
+final class WithoutTenant {
+
+    private final Executor workers = Workers.onDemand("coordination-connections");
+
+    /** Waits uninterruptibly, because a connection that arrives later would never be closed. */
+    <T> T call(SqlCall<T> call) throws SQLException {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        workers.execute(() -> {
+            try {
+                result.complete(call.run());
+            } catch (SQLException | RuntimeException | Error failure) {
+                result.completeExceptionally(failure);
+            }
+        });
+        try {
+            return result.join();
+        } catch (CompletionException wrapper) {
+            if (wrapper.getCause() instanceof SQLException failure) {
+                throw failure;
+            }
+            throw wrapper.getCause() instanceof RuntimeException failure ? failure : wrapper;
+        }
+    }
+}

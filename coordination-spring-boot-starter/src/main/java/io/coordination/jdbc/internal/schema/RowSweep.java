@@ -1,0 +1,79 @@
+package io.coordination.jdbc.internal.schema;
+
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.sql.Sql;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * Deletes unused rows from a table that has only an index on its ids. It walks through the ids in pages, so each row is read once, and no statement takes longer as the table grows.
+ *
+ * @param isUnused returns the condition for the rows to delete
+ */
+public record RowSweep(Database database, String table, Function<Dialect, Sql> isUnused) {
+
+    private static final int PAGE_SIZE = 5_000;
+    private static final int DELETE_BATCH_SIZE = 512;
+
+    private record Page(int rows, String lastId) {}
+
+    /** Returns the number of deleted rows. Locks only those rows, and only for one short statement. */
+    public int run() {
+        int deleted = 0;
+        Page page = new Page(PAGE_SIZE, "");
+        while (page.rows() == PAGE_SIZE) {
+            String after = page.lastId();
+            page = readPage(database, table, after, PAGE_SIZE);
+            List<String> ids = findUnused(after, page.lastId());
+            for (int from = 0; from < ids.size(); from += DELETE_BATCH_SIZE) {
+                deleted += delete(ids.subList(from, Math.min(ids.size(), from + DELETE_BATCH_SIZE)));
+            }
+        }
+        return deleted;
+    }
+
+    /** Whether the table has at least this number of rows. Reads no more than that. */
+    public static boolean hasRows(Database database, String table, int rows) {
+        return readPage(database, table, "", rows).rows() == rows;
+    }
+
+    private static Page readPage(Database database, String table, String after, int size) {
+        return database.call(jdbc -> jdbc.dialect()
+                        .query(
+                                jdbc,
+                                new Sql(
+                                        "select count(*), max(id) from (select id from " + table
+                                                + " where id > ? order by id"
+                                                + jdbc.dialect().limit(size) + ") page",
+                                        after),
+                                (row, index) ->
+                                        new Page(row.getInt(1), Objects.requireNonNullElse(row.getString(2), after))))
+                .get(0);
+    }
+
+    private List<String> findUnused(String after, String lastId) {
+        return database.call(jdbc -> {
+            Dialect dialect = jdbc.dialect();
+            Sql select = new Sql(
+                            "select id from " + dialect.tableReferenceById(table) + " where id > ? and id <= ? and ",
+                            after,
+                            lastId)
+                    .add(isUnused.apply(dialect));
+            return dialect.query(jdbc, select, (row, index) -> row.getString(1));
+        });
+    }
+
+    private int delete(List<String> ids) {
+        return database.call(jdbc -> {
+            Dialect dialect = jdbc.dialect();
+            Sql delete = new Sql(dialect.deleteByIdPrefix(table) + " where ")
+                    .add(dialect.in("id", ids))
+                    .add(" and ")
+                    .add(isUnused.apply(dialect));
+            return dialect.update(jdbc, delete, Commit.MAY_BE_LOST);
+        });
+    }
+}

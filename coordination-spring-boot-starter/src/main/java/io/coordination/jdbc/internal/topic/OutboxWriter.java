@@ -1,0 +1,127 @@
+package io.coordination.jdbc.internal.topic;
+
+import io.coordination.causal.Outbox.Row;
+import io.coordination.channel.Body;
+import io.coordination.jdbc.OutboxTable;
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableLocation;
+import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.runtime.SystemTimeSource;
+import io.coordination.time.HybridClock;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+
+/** Writes rows into the outbox on the caller's connection, for the outbox itself and for the log of durable topics. Thread-safe. */
+public final class OutboxWriter {
+
+    /** The network timeout for statements outside the caller's transaction. */
+    private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(15);
+
+    public final CallersTransaction transaction;
+    public final Database database;
+    public final OutboxTable table;
+    public final OutboxKeys keys;
+    public final HeadersColumn headers;
+
+    private final TableSet tables;
+    private final TableLocation location;
+    private final TimeSource clock = new SystemTimeSource();
+    private final HybridClock hybridClock = new HybridClock();
+
+    public OutboxWriter(DataSource dataSource, OutboxTable table, String cluster) {
+        this.tables = new TableSet(Feature.OUTBOX, table.name());
+        this.transaction = new CallersTransaction(dataSource, tables);
+        this.database = tables.in(dataSource, NETWORK_TIMEOUT);
+        this.table = table;
+        this.keys = new OutboxKeys(cluster);
+        this.headers = new HeadersColumn(database, List.of(table.name()));
+        this.location = new TableLocation(database, table.name());
+    }
+
+    /** Throws an exception unless the caller's connection reaches the table that the instances read. */
+    public void requireReached(Session caller, String topic) {
+        if (!location.isReachedBy(caller)) {
+            throw new IllegalStateException("A message to the topic \"" + topic
+                    + "\" cannot be written into the outbox: " + location.describeUnreached());
+        }
+    }
+
+    /**
+     * Returns whether the calling thread has a transaction, and throws an exception if that transaction cannot write to
+     * the outbox.
+     */
+    public boolean requireWritable(String topic) {
+        ThreadTransaction open = transaction.find();
+        if (open == null && ThreadTransaction.open() != null) {
+            throw notWritableError(topic, "the active transaction does not use the outbox's data source");
+        }
+        if (open != null && open.isReadOnly()) {
+            throw notWritableError(topic, "the active transaction is read-only");
+        }
+        return open != null;
+    }
+
+    /** Returns a timestamp that increases with each call. */
+    public long nextTimestamp() {
+        return hybridClock.next(clock.now().micros());
+    }
+
+    /** Returns the insert for a caller's connection. */
+    public Sql insertStatement(Row row, long writtenAt) {
+        return headers.insert(
+                location.qualify(table.name()),
+                "id, application, owner, written_at, topic, payload",
+                new Sql(
+                        "?, ?, ?, ?, ?, ?",
+                        row.key(),
+                        table.application(),
+                        row.owner().toString(),
+                        writtenAt,
+                        row.topic(),
+                        encode(row.payload())),
+                row.headers());
+    }
+
+    public static String encode(Body payload) {
+        return Base64.getEncoder().encodeToString(payload.bytes());
+    }
+
+    public static Body decode(String payload) {
+        return Body.of(Base64.getDecoder().decode(payload));
+    }
+
+    /** Inspects the table ahead of the first publisher, who may hold the last connection of the pool. */
+    public void prepare() {
+        translateErrors(() -> {
+            location.prepare();
+            headers.refresh();
+            return true;
+        });
+    }
+
+    private static IllegalStateException notWritableError(String topic, String reason) {
+        return new IllegalStateException("A message to the topic \"" + topic + "\" cannot be written into the outbox: "
+                + reason + ". Publish it in a read-write transaction on the outbox's data source, or outside any"
+                + " transaction.");
+    }
+
+    public <T> T translateErrors(Supplier<@Nullable T> statements) {
+        try {
+            return Objects.requireNonNull(statements.get());
+        } catch (DataAccessException e) {
+            throw tables.translateFailure(e, "The outbox cannot be used: ");
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.coordination.spring.actuate.internal;
+
+import io.coordination.causal.DeadLetter;
+import io.coordination.causal.KeptDeadLetters;
+import io.coordination.durable.DurableListeners;
+import io.coordination.job.ScheduledJobs;
+import io.coordination.journal.DurableOperations;
+import io.coordination.runtime.Workers;
+import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.actuate.Diagnosis.Finding;
+import io.coordination.spring.actuate.DurableView;
+import io.coordination.spring.actuate.JobsView;
+import io.coordination.spring.actuate.JournalView;
+import io.coordination.spring.actuate.internal.WorkProblems.Found;
+import io.coordination.time.TimeSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Lists the {@link WorkProblems} for the health indicator. Probes are frequent and must answer during an outage, so the store is read at most once in a few seconds, and a caller hardly waits for that. Thread-safe.
+ */
+public final class RecentWorkProblems implements Supplier<List<Finding>> {
+
+    private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_WAIT_MILLIS = 250;
+    private static final int MAX_JOBS = 50;
+
+    private record Views(Optional<JournalView> journal, Optional<DurableView> durable, Optional<JobsView> jobs) {}
+
+    private final BeanFactory beans;
+    private final TimeSource time;
+    private final boolean hideData;
+    private final Executor executor = Workers.onDemand("coordination-health");
+    private final Supplier<Views> views = SingletonSupplier.of(this::createViews)::obtain;
+    private volatile List<Finding> stored = List.of();
+
+    // Guarded by this object
+    private @Nullable CompletableFuture<?> reading;
+    private long readAt;
+
+    public RecentWorkProblems(BeanFactory beans, TimeSource time, boolean hideData) {
+        this.beans = beans;
+        this.time = time;
+        this.hideData = hideData;
+    }
+
+    @Override
+    public List<Finding> get() {
+        refreshIfDue()
+                .handle((done, failure) -> true)
+                .completeOnTimeout(false, MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+        List<DeadLetter> letters = beans.getBeanProvider(KeptDeadLetters.class).stream()
+                .flatMap(kept -> kept.inMemory().stream())
+                .toList();
+        return Stream.concat(
+                        stored.stream(),
+                        WorkProblems.deadLettersInMemory(
+                                        node(),
+                                        letters,
+                                        failure -> hideData ? failure.getClass().getName() : failure.toString())
+                                .map(Found::finding))
+                .toList();
+    }
+
+    private CompletableFuture<?> refreshIfDue() {
+        long now = time.nanos();
+        synchronized (this) {
+            if (reading == null || reading.isDone() && now - readAt >= MAX_AGE_NANOS) {
+                readAt = now;
+                reading = CompletableFuture.runAsync(() -> stored = read(), executor);
+            }
+            return reading;
+        }
+    }
+
+    private Views createViews() {
+        return new Views(
+                find(DurableOperations.class).map(operations -> new JournalView(operations, time, hideData)),
+                find(DurableListeners.class).map(listeners -> new DurableView(listeners, time, hideData)),
+                find(ScheduledJobs.class).map(jobs -> new JobsView(jobs, time, hideData)));
+    }
+
+    private <T> Optional<T> find(Class<T> type) {
+        return Optional.ofNullable(beans.getBeanProvider(type).getIfUnique());
+    }
+
+    private List<Finding> read() {
+        List<Finding> findings = new ArrayList<>();
+        Consumer<Found<?>> add = found -> findings.add(found.finding());
+        views.get()
+                .journal()
+                .map(JournalView::report)
+                .ifPresent(report -> WorkProblems.stuckOperations(report).forEach(add));
+        views.get().durable().map(DurableView::report).ifPresent(report -> {
+            WorkProblems.backlogs(report).forEach(add);
+            WorkProblems.storedDeadLetters(report).forEach(add);
+            WorkProblems.retiredListeners(report).forEach(add);
+        });
+        views.get().jobs().map(jobs -> jobs.summary("", MAX_JOBS)).ifPresent(report -> {
+            Optional.ofNullable(report.warning())
+                    .ifPresent(warning -> findings.add(WorkProblems.unsharedJobs(List.of(node()), warning)));
+            report.jobs().forEach(job -> WorkProblems.job(job).ifPresent(findings::add));
+        });
+        return List.copyOf(findings);
+    }
+
+    private String node() {
+        return beans.getBean(CoordinationNode.class).id();
+    }
+}

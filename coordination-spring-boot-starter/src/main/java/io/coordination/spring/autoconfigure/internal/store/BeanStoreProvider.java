@@ -1,0 +1,79 @@
+package io.coordination.spring.autoconfigure.internal.store;
+
+import io.coordination.channel.Channel;
+import io.coordination.discovery.Mailbox;
+import io.coordination.discovery.NodeIdReservations;
+import io.coordination.discovery.Registry;
+import io.coordination.job.JobStore;
+import io.coordination.lock.BlockingLeaseStore;
+import io.coordination.lock.WakeUps;
+import io.coordination.state.SharedStateStore;
+import io.coordination.store.StoreDiscovery;
+import io.coordination.store.StoreProvider;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.BeanFactory;
+
+/**
+ * Offers the beans of a built-in store. They stay beans, because released programs may inject them. Each is looked up on first use, as some need the node id, which depends on others.
+ *
+ * @param wakeUpsType the type of the store's bean for wake-ups
+ * @param registryType the type of the store's bean for registrations and reservations
+ * @param linksListener see {@link StoreDiscovery#useLinks}
+ */
+public record BeanStoreProvider<R extends Registry & NodeIdReservations>(
+        String name,
+        String scope,
+        BeanFactory beans,
+        Class<? extends WakeUps> wakeUpsType,
+        Class<R> registryType,
+        Consumer<Channel> linksListener,
+        Supplier<JobStore> jobStore)
+        implements StoreProvider {
+
+    @Override
+    public BlockingLeaseStore leases() {
+        return beans.getBean("coordinationPolledLeaseStore", BlockingLeaseStore.class);
+    }
+
+    @Override
+    public Optional<WakeUps> wakeUps() {
+        return Optional.of(beans.getBean(wakeUpsType));
+    }
+
+    @Override
+    public Optional<StoreDiscovery> discovery(String cluster) {
+        return Optional.of(new StoreDiscovery() {
+            @Override
+            public Registry registry() {
+                return beans.getBean(registryType);
+            }
+
+            @Override
+            public NodeIdReservations reservations() {
+                return beans.getBean(registryType);
+            }
+
+            @Override
+            public Mailbox mailbox() {
+                return beans.getBean(Mailbox.class);
+            }
+
+            @Override
+            public void useLinks(Channel links) {
+                linksListener.accept(links);
+            }
+        });
+    }
+
+    @Override
+    public Optional<JobStore> jobs() {
+        return Optional.of(jobStore.get());
+    }
+
+    @Override
+    public Optional<SharedStateStore> states() {
+        return Optional.ofNullable(beans.getBeanProvider(SharedStateStore.class).getIfAvailable());
+    }
+}

@@ -1,0 +1,95 @@
+package io.coordination.spring.method
+
+import io.coordination.annotation.LeaderOnly.Elsewhere
+import io.coordination.election.NotLeaderException
+import io.coordination.job.JobTick
+import io.coordination.lock.LockNotAcquiredException
+import io.coordination.spring.job.ScheduledCall
+import io.coordination.spring.method.internal.advice.AnnotatedMethod
+import io.coordination.spring.method.internal.lock.JobMethod
+import io.coordination.spring.method.internal.reactive.LeaseContext
+import java.util.concurrent.CompletableFuture
+import kotlinx.coroutines.CancellationException
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.isActive
+import kotlinx.coroutines.job
+import kotlinx.coroutines.withContext
+import org.aopalliance.intercept.MethodInvocation
+import reactor.util.context.Context
+
+/**
+ * Applies the annotations of a method to one call, or each time a Flow is collected, in the same order as
+ * [AnnotatedMethod.call].
+ *
+ * @param work calls the method in a context that contains its leases
+ */
+internal class CoroutineAdvice(
+    private val method: AnnotatedMethod,
+    private val call: MethodInvocation,
+    private val work: suspend (Context) -> Any?,
+) {
+
+    suspend fun run(): Any? {
+        val context = reactorContext()
+        val job = method.job()
+        val scheduled = context.find<ScheduledCall>()
+        if (job == null || scheduled == null || !scheduled.enter(call)) {
+            return runIfLeader(context, ::runWithLocks)
+        }
+        val outcome = runCatching { runIfLeader(context) { claimTickAndRun(job, scheduled, it) } }
+        scheduled.leave()
+        scheduled.finish(outcome.exceptionOrNull())
+        return outcome.getOrThrow()
+    }
+
+    private suspend fun claimTickAndRun(job: JobMethod, scheduled: ScheduledCall, context: Context): Any? {
+        val tick = withContext(Dispatchers.IO) { job.begin(scheduled) } ?: return null
+        return runWithLocks(context.put(JobTick::class.java, tick))
+    }
+
+    private suspend fun runIfLeader(context: Context, inner: suspend (Context) -> Any?): Any? {
+        val leader = method.leader() ?: return inner(context)
+        val stopRequested = CompletableFuture<Unit>()
+        val finished = CompletableFuture<Unit>()
+        val leadership =
+            try {
+                leader.coordinator().get().leadUntil(leader.group(), finished) { stopRequested.complete(Unit) }
+            } catch (notLeader: NotLeaderException) {
+                return if (leader.elsewhere() == Elsewhere.FAIL) throw notLeader
+                else leader.returnType().skippedResult()
+            }
+        try {
+            return runAndReportLeaseLoss(leadership.lease()) {
+                val scope = currentCoroutineContext().job
+                stopRequested.thenRun { scope.cancel() }
+                inner(LeaseContext.withLease(context, leadership.lease()))
+            }
+        } catch (cancelled: CancellationException) {
+            if (currentCoroutineContext().isActive) {
+                leadership.ensureHeld()
+            }
+            throw cancelled
+        } finally {
+            finished.complete(Unit)
+        }
+    }
+
+    private suspend fun runWithLocks(context: Context): Any? {
+        method.operation()?.let {
+            return CoroutineOperation(it, call, context).run(work)
+        }
+        val lock = method.lock() ?: return work(context)
+        val lease =
+            try {
+                CoroutineLease.acquire(lock.lockManager().get(), lock.resolveLocks(call), context)
+            } catch (notAcquired: LockNotAcquiredException) {
+                if (lock.shouldSkip(notAcquired, call)) {
+                    return lock.returnType().skippedResult()
+                }
+                lock.proceedOrThrow(notAcquired)
+                return work(context)
+            }
+        return lease.hold { leaseContext -> work(leaseContext).also { ScheduledCall.of(call)?.markWorkDone() } }
+    }
+}

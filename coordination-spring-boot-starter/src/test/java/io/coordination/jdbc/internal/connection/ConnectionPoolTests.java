@@ -1,0 +1,80 @@
+package io.coordination.jdbc.internal.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+class ConnectionPoolTests {
+    @Test
+    void oneOfThreeConnectionsIsReservedForRenewals() throws Exception {
+        List<Connection> createdConnections = new CopyOnWriteArrayList<>();
+        ConnectionPool pool = new ConnectionPool(
+                () -> {
+                    Connection connection = DriverManager.getConnection("jdbc:h2:mem:");
+                    createdConnections.add(connection);
+                    return connection;
+                },
+                Duration.ofMillis(50));
+
+        Runnable useRenewalConnection = () -> hold(pool, Purpose.RENEWAL, () -> assertBusy(pool, Purpose.RENEWAL));
+        hold(
+                pool,
+                Purpose.OTHER,
+                () -> hold(pool, Purpose.OTHER, () -> {
+                    assertBusy(pool, Purpose.OTHER);
+                    useRenewalConnection.run();
+                }));
+
+        assertThat(createdConnections).hasSize(3);
+        for (Connection connection : createdConnections) {
+            Awaitility.await().until(connection::isClosed);
+        }
+    }
+
+    @Test
+    void threadThatHoldsAConnectionGetsNoSecondOne() {
+        try (var pool = new ConnectionPool(() -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1))) {
+            hold(
+                    pool,
+                    Purpose.OTHER,
+                    () -> assertThatIllegalStateException()
+                            .isThrownBy(() -> pool.execute(Purpose.OTHER, Duration.ZERO, second -> second)));
+        }
+    }
+
+    private static void assertBusy(ConnectionPool pool, Purpose purpose) {
+        assertThatException()
+                .isThrownBy(() -> hold(pool, purpose, () -> {}))
+                .withRootCauseInstanceOf(SQLTransientConnectionException.class);
+    }
+
+    /** Runs the action on a new thread that holds a connection. */
+    private static void hold(ConnectionPool pool, Purpose purpose, Runnable action) {
+        CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                pool.execute(purpose, Duration.ZERO, connection -> {
+                                    action.run();
+                                    return connection;
+                                });
+                            } catch (SQLException failure) {
+                                throw new CompletionException(failure);
+                            }
+                        },
+                        task -> new Thread(task).start())
+                .join();
+    }
+}
