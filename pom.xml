@@ -404,6 +404,10 @@
                                 <!-- Unusable without an internal type -->
                                 <exclude>io.coordination.peer.PeerLeaseStore#receive(io.coordination.peer.Envelope)</exclude>
                                 <exclude>io.coordination.peer.PeerLeaseStoreBuilder#PeerLeaseStoreBuilder(io.coordination.ProcessId,io.coordination.peer.PeerGroup,io.coordination.time.TimeSource,io.coordination.time.Scheduler,java.util.function.Consumer)</exclude>
+                                <!-- Internal in Kotlin, and unusable without a package-private type -->
+                                <exclude>io.coordination.spring.method.CoroutineAdvice#CoroutineAdvice(io.coordination.spring.method.AnnotatedMethod,org.aopalliance.intercept.MethodInvocation,kotlin.jvm.functions.Function2)</exclude>
+                                <exclude>io.coordination.spring.method.CoroutineCall#of(java.lang.reflect.Method,io.coordination.spring.method.AnnotatedMethod)</exclude>
+                                <exclude>io.coordination.spring.method.CoroutineOperation#CoroutineOperation(io.coordination.spring.method.OperationMethod,org.aopalliance.intercept.MethodInvocation,reactor.util.context.Context)</exclude>
                             </excludes>
                             <overrideCompatibilityChangeParameters>
                                 <!-- Reported also where the class has these methods -->
