@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableNames;
 
 /**
  * The table of the fencing guard, which stores the highest token seen for each resource.
@@ -17,7 +17,7 @@ public record FenceTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/schema.sql";
 
     public FenceTable {
-        TableFormat.requireValidName(name, "a fence");
+        TableNames.requireValid(name, "a fence");
     }
 
     /** Creates a table definition whose tokens are shared by all applications. */

@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableNames;
 
 /**
  * The inbox table, which stores the last message that each subscriber has handled.
@@ -16,6 +16,6 @@ public record InboxTable(String name) {
     public static final String SCRIPT = "io/coordination/jdbc/inbox.sql";
 
     public InboxTable {
-        TableFormat.requireValidName(name, "an inbox");
+        TableNames.requireValid(name, "an inbox");
     }
 }

@@ -1,7 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
-import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableNames;
 
 /**
  * The table of scheduled jobs.
@@ -20,6 +20,6 @@ public record JobTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/job.sql";
 
     public JobTable {
-        TableFormat.requireValidName(name, "a job");
+        TableNames.requireValid(name, "a job");
     }
 }

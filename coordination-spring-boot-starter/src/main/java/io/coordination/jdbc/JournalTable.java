@@ -1,7 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
-import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableNames;
 
 /**
  * The tables of durable operations. The name is that of the step table; the end, lock and owner tables use it as a
@@ -21,6 +21,6 @@ public record JournalTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/operation.sql";
 
     public JournalTable {
-        TableFormat.requireValidName(name, "an operation");
+        TableNames.requireValid(name, "an operation");
     }
 }

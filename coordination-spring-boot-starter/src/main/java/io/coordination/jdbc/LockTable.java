@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableNames;
 
 /**
  * The lock table. It has one row, with the holder and the next waiter, for each lock acquired within the last day.
@@ -18,7 +18,7 @@ public record LockTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/lock.sql";
 
     public LockTable {
-        TableFormat.requireValidName(name, "a lock");
+        TableNames.requireValid(name, "a lock");
     }
 
     /** Creates a table definition whose locks are shared by all applications. */

@@ -1,7 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
-import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableNames;
 
 /**
  * The table of a {@link TableMailbox}.
@@ -18,6 +18,6 @@ public record MailboxTable(String name) {
     public static final String SCRIPT = "io/coordination/jdbc/mailbox.sql";
 
     public MailboxTable {
-        TableFormat.requireValidName(name, "a mailbox");
+        TableNames.requireValid(name, "a mailbox");
     }
 }

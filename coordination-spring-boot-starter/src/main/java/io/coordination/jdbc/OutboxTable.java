@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableNames;
 
 /**
  * The table that stores durable messages until they are handled.
@@ -17,6 +17,6 @@ public record OutboxTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/outbox.sql";
 
     public OutboxTable {
-        TableFormat.requireValidName(name, "an outbox");
+        TableNames.requireValid(name, "an outbox");
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.schema.TableNames;
 
 /**
  * The table that stores shared states.
@@ -18,7 +18,7 @@ public record StateTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/state.sql";
 
     public StateTable {
-        TableFormat.requireValidName(name, "a state");
+        TableNames.requireValid(name, "a state");
     }
 
     /** Creates a table definition whose states are shared by all applications. */

@@ -38,6 +38,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -98,8 +99,8 @@ public final class JdbcLocksAutoConfiguration {
         }
     }
 
-    @Bean
-    StoreProvider coordinationStoreProvider(DataSources databases, BeanFactory beans) {
+    @Bean(BeanStoreProvider.BEAN_NAME)
+    StoreProvider coordinationStoreProvider(DataSources databases, ConfigurableListableBeanFactory beans) {
         return new BeanStoreProvider<>(
                 "jdbc",
                 "table " + databases.jdbc.lockTable(),

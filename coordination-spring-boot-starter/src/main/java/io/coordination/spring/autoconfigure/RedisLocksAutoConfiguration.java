@@ -20,8 +20,8 @@ import io.coordination.spring.autoconfigure.internal.store.RedisConnections;
 import io.coordination.spring.autoconfigure.internal.store.RedisOrJdbcStateStore;
 import io.coordination.state.SharedStateStore;
 import io.coordination.store.StoreProvider;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -70,8 +70,8 @@ public final class RedisLocksAutoConfiguration {
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class, StoreProvider.class})
     static class Locks {
 
-        @Bean
-        StoreProvider coordinationStoreProvider(RedisConnections redis, BeanFactory beans) {
+        @Bean(BeanStoreProvider.BEAN_NAME)
+        StoreProvider coordinationStoreProvider(RedisConnections redis, ConfigurableListableBeanFactory beans) {
             return new BeanStoreProvider<>(
                     "redis",
                     "keys " + redis.prefix + ":*",

@@ -5,6 +5,7 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.channel.Member;
 import io.coordination.channel.PeerChannel;
 import io.coordination.discovery.Discovery;
+import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -31,7 +32,7 @@ import org.springframework.beans.factory.BeanFactory;
 public final class UnlistedNodeMeters {
 
     /** The members are polled, because the channel reports no change when a registration appears or expires. */
-    private static final long POLL_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final BeanFactory beans;
     private final TimeSource time;
@@ -70,6 +71,8 @@ public final class UnlistedNodeMeters {
                 beans.getBeanProvider(Discovery.class).getIfUnique();
         private final Map<String, List<Gauge>> gaugesByTag = new HashMap<>();
         private final NodeTags tags = new NodeTags();
+        private final SerialTask task =
+                new SerialTask("The update of the gauges of other instances", this::poll, executor, time, scheduler);
 
         Poller(MeterRegistry registry, PeerChannel channel, List<String> listedNodeIds) {
             this.registry = registry;
@@ -81,7 +84,7 @@ public final class UnlistedNodeMeters {
             try {
                 update();
             } finally {
-                scheduler.at(time.nanos() + POLL_INTERVAL_NANOS, () -> executor.execute(this::poll));
+                task.requestAfter(POLL_INTERVAL);
             }
         }
 

@@ -8,6 +8,7 @@ import io.coordination.durable.ListenerBacklog;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationCounts;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.RingBuffer;
 import io.coordination.spring.page.Activity.Gauges;
@@ -43,7 +44,6 @@ public final class ActivitySampler implements SmartLifecycle {
 
     private final ActivityCounters counters;
     private final TimeSource time;
-    private final Scheduler scheduler;
     private final List<AtomicOperationExecutor> executors;
     private final List<CrossInstanceSynchronizer> synchronizers;
     private final @Nullable DurableListeners durable;
@@ -55,14 +55,19 @@ public final class ActivitySampler implements SmartLifecycle {
     /** The stored backlog of each topic; null until it has been read from the database. */
     private volatile @Nullable Map<String, Long> storedBacklogs;
 
-    /** Identifies the current start/stop cycle, so that a restart does not leave two timers running. */
-    private volatile @Nullable Object currentRun;
+    /** Does not run on the timer thread, which renews leases and must not block on another component's lock. */
+    private final SerialTask sampling;
+
+    private volatile boolean isRunning;
+
+    /** Used only by the task. */
+    private long nextTick;
 
     /** @param beans provides the executors, synchronizers and durable listeners to sample */
     public ActivitySampler(ActivityCounters counters, BeanFactory beans, TimeSource time, Scheduler scheduler) {
         this.counters = counters;
         this.time = time;
-        this.scheduler = scheduler;
+        this.sampling = new SerialTask("Sampling the activity", this::tick, executor, time, scheduler);
         executors =
                 beans.getBeanProvider(AtomicOperationExecutor.class).stream().toList();
         synchronizers =
@@ -73,19 +78,20 @@ public final class ActivitySampler implements SmartLifecycle {
 
     @Override
     public void start() {
-        Object run = new Object();
-        currentRun = run;
-        schedule(run, 0, Duration.ZERO);
+        isRunning = true;
+        sampling.resume();
+        sampling.requestAfter(Duration.ZERO);
     }
 
     @Override
     public void stop() {
-        currentRun = null;
+        isRunning = false;
+        sampling.cancel();
     }
 
     @Override
     public boolean isRunning() {
-        return currentRun != null;
+        return isRunning;
     }
 
     /** Returns the recent activity, reading only in-memory state. */
@@ -101,18 +107,8 @@ public final class ActivitySampler implements SmartLifecycle {
         storedBacklogs = byTopic;
     }
 
-    /**
-     * Schedules the next sample. Sampling does not run on the timer thread, which renews leases and must not block on
-     * another component's lock.
-     */
-    private void schedule(Object run, long tickNumber, Duration delay) {
-        scheduler.at(time.nanos() + delay.toNanos(), () -> executor.execute(() -> tick(run, tickNumber)));
-    }
-
-    private void tick(Object run, long tickNumber) {
-        if (!run.equals(currentRun)) {
-            return;
-        }
+    private void tick() {
+        long tickNumber = nextTick++;
         if (tickNumber > 0 && tickNumber % SAMPLES_PER_MINUTE == 0) {
             counters.contended.startNextMinute();
         }
@@ -123,7 +119,7 @@ public final class ActivitySampler implements SmartLifecycle {
         try {
             samples.add(sample());
         } finally {
-            schedule(run, tickNumber + 1, INTERVAL);
+            sampling.requestAfter(INTERVAL);
         }
     }
 

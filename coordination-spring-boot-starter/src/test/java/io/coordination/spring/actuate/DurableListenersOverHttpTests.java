@@ -247,7 +247,7 @@ class DurableListenersOverHttpTests {
     void databaseErrorMessageIsOmittedWhenDataIsHidden() throws Exception {
         startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=unrestricted");
         web.getBean(JdbcTemplate.class).execute("alter table coordination_outbox_dead_letter drop column payload");
-        String failure = "The database call failed: io.coordination.jdbc.internal.schema.TableSet$BadTableException";
+        String failure = "The database call failed: io.coordination.jdbc.internal.schema.MissingTableException";
 
         eventually(() -> {
             assertThat(get("coordination").at("/durable/problem").asString()).isEqualTo(failure);

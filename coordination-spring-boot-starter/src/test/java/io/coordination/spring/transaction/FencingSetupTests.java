@@ -20,9 +20,12 @@ import io.coordination.spring.internal.fencing.FenceSweeper;
 import io.coordination.spring.transaction.FencingRulesTests.Accounts;
 import io.coordination.spring.transaction.Shop.Access;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -94,6 +97,29 @@ class FencingSetupTests {
 
             assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> deposit(shop, id));
             assertThat(shop.committedBalance(id)).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @StoreSource(
+            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+            embeddedOnly = "POSTGRESQL")
+    void tokensFollowAReplacedPoolToAnotherDatabase(Server server) {
+        DataSource blue = server.createDatabase();
+        DataSource green = server.createDatabase();
+        Shop.start(green, Access.JDBC, List.of()).close();
+        HotSwappableTargetSource current = new HotSwappableTargetSource(blue);
+        try (Shop shop = new Shop(ProxyFactory.getProxy(DataSource.class, current), green, Access.JDBC, List.of())) {
+            DistributedLockManager locks = shop.bean(DistributedLockManager.class);
+            LockOptions fenced = LockOptions.defaults().withFenced(true);
+            Consumer<String> lock = name -> shop.inTransaction(() ->
+                    assertThatNoException().isThrownBy(() -> locks.run(Resource.named(name), fenced, lease -> {})));
+            lock.accept("before");
+
+            current.swap(green);
+            lock.accept("after");
+
+            assertThat(fencedNames(shop)).containsExactly("after");
         }
     }
 

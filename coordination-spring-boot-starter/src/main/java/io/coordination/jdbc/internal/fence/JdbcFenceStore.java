@@ -8,6 +8,7 @@ import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.MissingTableException;
 import io.coordination.jdbc.internal.schema.TableSet;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -70,6 +72,8 @@ public final class JdbcFenceStore implements FenceStore {
 
     /** Concurrent callers share one read. */
     private final RequestBatcher<Home, Setup> setupReads;
+
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     private volatile @Nullable Setup setup;
 
@@ -128,7 +132,7 @@ public final class JdbcFenceStore implements FenceStore {
                 return new Setup(null, false);
             }
             FenceRows rows = FenceRows.read(jdbc, table);
-            if (!rows.hasUsedAt()) {
+            if (!rows.hasUsedAt() && hasWarned.compareAndSet(false, true)) {
                 log.warn(
                         "The table {} lacks the column used_at, so the rows of fenced locks are never deleted. Run the"
                                 + " starter's scripts for release 0.4, then restart this instance.",
@@ -218,6 +222,9 @@ public final class JdbcFenceStore implements FenceStore {
         if (known == null || known.statements().find() != transaction) {
             return null;
         }
+        if (mayHaveMoved(known)) {
+            setup = null;
+        }
         if (setup == null) {
             // Callers that wait for this lock may hold all connections of the pool
             known.statements()
@@ -227,6 +234,17 @@ public final class JdbcFenceStore implements FenceStore {
                     }));
         }
         return setup(known).rows();
+    }
+
+    /** A new connection to another URL may come from a pool that has replaced the former one. */
+    private boolean mayHaveMoved(Home known) {
+        Setup current = setup;
+        FenceRows rows = current == null ? null : current.rows();
+        return rows != null
+                && !known.isRouted()
+                && known.statements()
+                        .runInside(jdbc -> !rows.url().equals(jdbc.url())
+                                && !reachesTable.containsKey(DriverTransactionStatus.unwrap(jdbc.connection())));
     }
 
     private static boolean isKnownDatabase(Home known, FenceRows rows) {

@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.support.rowset.ResultSetWrappingSqlRowSetMetaData;
@@ -26,20 +25,6 @@ import org.springframework.jdbc.support.rowset.ResultSetWrappingSqlRowSetMetaDat
  * @param charset the character set of the informational columns, or a subset of it
  */
 public record TableFormat(Dialect dialect, String application, Charset charset) {
-
-    private static final String IDENTIFIER_REGEX = "[A-Za-z_][A-Za-z0-9_]{0,62}";
-    private static final Pattern TABLE_NAME_PATTERN =
-            Pattern.compile("(?:" + IDENTIFIER_REGEX + "\\.)?" + IDENTIFIER_REGEX);
-
-    /** Validates a table name. The name is embedded in SQL statements, so it must be a plain identifier. */
-    public static void requireValidName(String table, String kind) {
-        if (!TABLE_NAME_PATTERN.matcher(table).matches()) {
-            throw new IllegalArgumentException(
-                    "The name of " + kind + " table must begin with a letter or an underscore and consist of at most 63"
-                            + " letters, digits and underscores. It may be preceded by a schema name of the same"
-                            + " form and a dot.");
-        }
-    }
 
     public static TableFormat of(Session jdbc, String table, String application) {
         Dialect dialect = jdbc.dialect();

@@ -160,14 +160,16 @@ public record TableSet(Feature feature, String name) implements Database.Explain
     /** Returns the tables named in a database error message, or all tables if it names none. */
     private List<String> findTablesIn(String errorMessage) {
         // A publisher writes the outbox and the log of its topic together
-        List<String> mentioned = Stream.of(Feature.values())
+        List<String> tables = Stream.of(Feature.values())
                 .filter(other -> other.defaultName.equals(feature.defaultName))
                 .flatMap(other -> names(other).stream())
+                .toList();
+        List<String> mentioned = tables.stream()
                 .filter(table -> Pattern.compile("(?i)\\b" + StringUtils.unqualify(table) + "\\b(?!\\.)")
                         .matcher(errorMessage)
                         .find())
                 .toList();
-        return mentioned.isEmpty() ? names(feature) : mentioned;
+        return mentioned.isEmpty() ? tables : mentioned;
     }
 
     private List<String> names(Feature owner) {

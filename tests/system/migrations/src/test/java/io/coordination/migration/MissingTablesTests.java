@@ -166,8 +166,8 @@ class MissingTablesTests {
         }
 
         assertThat(output.getAll().lines().filter(line -> line.contains("WARN")))
-                .anyMatch(line -> line.contains(expectedAdvice(Server.MARIADB, "shop_", "job")))
-                .anyMatch(line -> line.contains(expectedAdvice(Server.MARIADB, "shop_", "mailbox")));
+                .anySatisfy(line -> assertThat(line).contains(expectedAdvice(Server.MARIADB, "shop_", "job")))
+                .anySatisfy(line -> assertThat(line).contains(expectedAdvice(Server.MARIADB, "shop_", "mailbox")));
     }
 
     @Test
@@ -182,13 +182,17 @@ class MissingTablesTests {
                 .contains("could not be created. Create it with " + Server.POSTGRESQL.allTablesScript());
     }
 
-    private static String expectedAdvice(Server server, String prefix, String table) {
+    /** Returns the parts around the hint about other schemas, which the databases of other tests can cause. */
+    private static String[] expectedAdvice(Server server, String prefix, String table) {
         String baseName = table.split("_")[0];
-        return "table " + prefix + table + " is missing. Create it with " + server.allTablesScript()
-                + " from the jar of the starter. "
-                + (prefix.equals("shop_")
-                        ? "Replace coordination_" + baseName + " with shop_" + baseName + " in"
-                        : "Or set");
+        return new String[] {
+            "table " + prefix + table + " is missing. ",
+            "Create it with " + server.allTablesScript()
+                    + " from the jar of the starter. "
+                    + (prefix.equals("shop_")
+                            ? "Replace coordination_" + baseName + " with shop_" + baseName + " in"
+                            : "Or set")
+        };
     }
 
     private static Database createDatabaseWithTables(Server server, String prefix) {

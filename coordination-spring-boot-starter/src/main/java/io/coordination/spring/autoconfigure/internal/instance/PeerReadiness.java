@@ -1,10 +1,10 @@
 package io.coordination.spring.autoconfigure.internal.instance;
 
 import io.coordination.peer.PeerState;
+import io.coordination.runtime.SerialTask;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -18,7 +18,7 @@ import org.springframework.context.ApplicationListener;
  */
 public final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
-    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /**
      * Other instances reach an instance at a new address only after their cached DNS entry has expired, which takes 30
@@ -30,8 +30,11 @@ public final class PeerReadiness implements ApplicationListener<AvailabilityChan
     private final LocalInstance instance;
     private final ApplicationAvailability availability;
     private final ApplicationEvents events;
-    private final AtomicLong readinessVersion = new AtomicLong();
+    private final SerialTask check;
     private final long createdAt;
+
+    /** Whether this listener has withdrawn the readiness that the application has set. */
+    private volatile boolean isWaiting;
 
     public PeerReadiness(
             ObjectProvider<PeerStatus> peers,
@@ -43,6 +46,8 @@ public final class PeerReadiness implements ApplicationListener<AvailabilityChan
         this.instance = instance;
         this.availability = availability;
         this.events = events;
+        this.check = new SerialTask(
+                "The check of readiness", this::checkReadiness, Runnable::run, instance.time(), instance.scheduler());
     }
 
     @Override
@@ -51,15 +56,15 @@ public final class PeerReadiness implements ApplicationListener<AvailabilityChan
             return;
         }
         // The state was set by the application, or by Spring Boot at the end of startup
-        long version = readinessVersion.incrementAndGet();
-        if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && !isReady()) {
+        isWaiting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC && !isReady();
+        if (isWaiting) {
             events.publishReadiness(ReadinessState.REFUSING_TRAFFIC);
-            scheduleCheck(version);
+            check.requestAfter(POLL_INTERVAL);
         }
     }
 
-    private void checkReadiness(long version) {
-        if (readinessVersion.get() != version) {
+    private void checkReadiness() {
+        if (!isWaiting) {
             return;
         }
         if (isReady()) {
@@ -70,11 +75,7 @@ public final class PeerReadiness implements ApplicationListener<AvailabilityChan
         if (availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC) {
             events.publishReadiness(ReadinessState.REFUSING_TRAFFIC);
         }
-        scheduleCheck(version);
-    }
-
-    private void scheduleCheck(long version) {
-        instance.scheduler().at(instance.time().now().nanos() + POLL_INTERVAL_NANOS, () -> checkReadiness(version));
+        check.requestAfter(POLL_INTERVAL);
     }
 
     private boolean isReady() {

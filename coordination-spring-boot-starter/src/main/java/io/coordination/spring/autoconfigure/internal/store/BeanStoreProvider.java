@@ -6,6 +6,7 @@ import io.coordination.discovery.NodeIdReservations;
 import io.coordination.discovery.Registry;
 import io.coordination.job.JobStore;
 import io.coordination.lock.BlockingLeaseStore;
+import io.coordination.lock.PolledLeaseStore;
 import io.coordination.lock.WakeUps;
 import io.coordination.state.SharedStateStore;
 import io.coordination.store.StoreDiscovery;
@@ -13,7 +14,8 @@ import io.coordination.store.StoreProvider;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.NamedBeanHolder;
 
 /**
  * Offers the beans of a built-in store. They stay beans, because released programs may inject them. Each is looked up on first use, as some need the node id, which depends on others.
@@ -25,21 +27,30 @@ import org.springframework.beans.factory.BeanFactory;
 public record BeanStoreProvider<R extends Registry & NodeIdReservations>(
         String name,
         String scope,
-        BeanFactory beans,
+        ConfigurableListableBeanFactory beans,
         Class<? extends WakeUps> wakeUpsType,
         Class<R> registryType,
         Consumer<Channel> linksListener,
         Supplier<JobStore> jobStore)
         implements StoreProvider {
 
+    public static final String BEAN_NAME = "coordinationStoreProvider";
+
+    /** Records the dependency, so that Spring destroys the users of a part before that part. */
+    private <T> T lookUp(Class<T> type) {
+        NamedBeanHolder<T> part = beans.resolveNamedBean(type);
+        beans.registerDependentBean(part.getBeanName(), BEAN_NAME);
+        return part.getBeanInstance();
+    }
+
     @Override
     public BlockingLeaseStore leases() {
-        return beans.getBean("coordinationPolledLeaseStore", BlockingLeaseStore.class);
+        return lookUp(PolledLeaseStore.class);
     }
 
     @Override
     public Optional<WakeUps> wakeUps() {
-        return Optional.of(beans.getBean(wakeUpsType));
+        return Optional.of(lookUp(wakeUpsType));
     }
 
     @Override
@@ -47,17 +58,17 @@ public record BeanStoreProvider<R extends Registry & NodeIdReservations>(
         return Optional.of(new StoreDiscovery() {
             @Override
             public Registry registry() {
-                return beans.getBean(registryType);
+                return lookUp(registryType);
             }
 
             @Override
             public NodeIdReservations reservations() {
-                return beans.getBean(registryType);
+                return lookUp(registryType);
             }
 
             @Override
             public Mailbox mailbox() {
-                return beans.getBean(Mailbox.class);
+                return lookUp(Mailbox.class);
             }
 
             @Override
