@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.schema;
 
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
@@ -7,6 +8,7 @@ import io.coordination.jdbc.internal.sql.Sql;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.springframework.jdbc.core.RowMapper;
 
 /**
  * Deletes unused rows from a table that has only an index on its ids. It walks through the ids in pages, so each row is read once, and no statement takes longer as the table grows.
@@ -15,18 +17,26 @@ import java.util.function.Function;
  */
 public record RowSweep(Database database, String table, Function<Dialect, Sql> isUnused) {
 
-    private static final int PAGE_SIZE = 5_000;
+    /** Small enough for a statement's timeout even if each row must be read from the disk. */
+    private static final int PAGE_SIZE = 1_000;
+
     private static final int DELETE_BATCH_SIZE = 512;
 
-    private record Page(int rows, String lastId) {}
+    private record Page(int rows, String lastId) {
+        static final Page BEFORE_FIRST = new Page(PAGE_SIZE, "");
+
+        boolean isLast() {
+            return rows < PAGE_SIZE;
+        }
+    }
 
     /** Returns the number of deleted rows. Locks only those rows, and only for one short statement. */
     public int run() {
         int deleted = 0;
-        Page page = new Page(PAGE_SIZE, "");
-        while (page.rows() == PAGE_SIZE) {
+        Page page = Page.BEFORE_FIRST;
+        while (!page.isLast()) {
             String after = page.lastId();
-            page = readPage(database, table, after, PAGE_SIZE);
+            page = readPage(database, table, after);
             List<String> ids = findUnused(after, page.lastId());
             for (int from = 0; from < ids.size(); from += DELETE_BATCH_SIZE) {
                 deleted += delete(ids.subList(from, Math.min(ids.size(), from + DELETE_BATCH_SIZE)));
@@ -35,35 +45,46 @@ public record RowSweep(Database database, String table, Function<Dialect, Sql> i
         return deleted;
     }
 
-    /** Whether the table has at least this number of rows. Reads no more than that. */
+    /** Whether the table has at least this number of rows. Stops reading when it has found them. */
     public static boolean hasRows(Database database, String table, int rows) {
-        return readPage(database, table, "", rows).rows() == rows;
+        int found = 0;
+        Page page = Page.BEFORE_FIRST;
+        while (found < rows && !page.isLast()) {
+            page = readPage(database, table, page.lastId());
+            found += page.rows();
+        }
+        return found >= rows;
     }
 
-    private static Page readPage(Database database, String table, String after, int size) {
-        return database.call(jdbc -> jdbc.dialect()
-                        .query(
-                                jdbc,
-                                new Sql(
-                                        "select count(*), max(id) from (select id from " + table
-                                                + " where id > ? order by id"
-                                                + jdbc.dialect().limit(size) + ") page",
-                                        after),
-                                (row, index) ->
-                                        new Page(row.getInt(1), Objects.requireNonNullElse(row.getString(2), after))))
+    private static Page readPage(Database database, String table, String after) {
+        return query(
+                        database,
+                        dialect -> new Sql(
+                                "select count(*), max(id) from (select id from " + table + " where id > ? order by id"
+                                        + dialect.limit(PAGE_SIZE) + ") page",
+                                after),
+                        (row, index) -> new Page(row.getInt(1), Objects.requireNonNullElse(row.getString(2), after)))
                 .get(0);
     }
 
     private List<String> findUnused(String after, String lastId) {
-        return database.call(jdbc -> {
-            Dialect dialect = jdbc.dialect();
-            Sql select = new Sql(
-                            "select id from " + dialect.tableReferenceById(table) + " where id > ? and id <= ? and ",
-                            after,
-                            lastId)
-                    .add(isUnused.apply(dialect));
-            return dialect.query(jdbc, select, (row, index) -> row.getString(1));
-        });
+        return query(
+                database,
+                dialect -> new Sql(
+                                "select id from " + dialect.tableReferenceById(table)
+                                        + " where id > ? and id <= ? and ",
+                                after,
+                                lastId)
+                        .add(isUnused.apply(dialect)),
+                (row, index) -> row.getString(1));
+    }
+
+    /** Uses a pipeline for its settings, without which PostgreSQL may read the whole table for each page. */
+    private static <T> List<T> query(Database database, Function<Dialect, Sql> sql, RowMapper<T> mapper) {
+        return database.pipeline(
+                Purpose.OTHER,
+                Commit.MAY_BE_LOST,
+                statements -> statements.query(sql.apply(statements.dialect), mapper));
     }
 
     private int delete(List<String> ids) {
