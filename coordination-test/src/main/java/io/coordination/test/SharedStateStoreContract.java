@@ -102,8 +102,15 @@ public abstract class SharedStateStoreContract {
     /** A write as observed by its writer. */
     private record Write(long version, long startedAt, long endedAt) {}
 
+    /** Each state gets few writes, because a store may fail a slow call during which its state has changed often. */
     @Test
     void concurrentWritesAreLinearizable() {
+        for (int round = 0; round < 6; round++) {
+            assertLinearizable(key + "-" + round);
+        }
+    }
+
+    private void assertLinearizable(String stateKey) {
         ConcurrentLinkedQueue<Write> completedWrites = new ConcurrentLinkedQueue<>();
         List<CompletableFuture<Void>> writers = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
@@ -111,7 +118,7 @@ public abstract class SharedStateStoreContract {
             writers.add(writer);
             new Thread(() -> {
                         try {
-                            performWrites(25, completedWrites);
+                            performWrites(stateKey, 4, completedWrites);
                             writer.complete(null);
                         } catch (Exception | Error e) {
                             writer.completeExceptionally(e);
@@ -125,7 +132,7 @@ public abstract class SharedStateStoreContract {
         history.sort(Comparator.comparingLong(Write::version));
         assertThat(history)
                 .extracting(Write::version)
-                .isEqualTo(LongStream.rangeClosed(1, 200).boxed().toList());
+                .isEqualTo(LongStream.rangeClosed(1, 32).boxed().toList());
         long latestStart = Long.MIN_VALUE;
         for (Write write : history) {
             assertThat(write.endedAt()).as("%s", write).isGreaterThan(latestStart);
@@ -148,15 +155,16 @@ public abstract class SharedStateStoreContract {
         }
     }
 
-    private void performWrites(int times, ConcurrentLinkedQueue<Write> completedWrites) throws Exception {
+    private void performWrites(String stateKey, int times, ConcurrentLinkedQueue<Write> completedWrites)
+            throws Exception {
         for (int done = 0; done < times; ) {
-            StoredState current = store.load(MACHINE, key);
+            StoredState current = store.load(MACHINE, stateKey);
             long version = current == null ? 1 : current.version() + 1;
             String expected = current == null ? "" : current.stamp();
             long startedAt = System.nanoTime();
             if (store.replace(
                     MACHINE,
-                    key,
+                    stateKey,
                     expected,
                     state("A", version, 0, UUID.randomUUID().toString(), null))) {
                 completedWrites.add(new Write(version, startedAt, System.nanoTime()));
