@@ -82,8 +82,14 @@ final class DurableTopic {
     }
 
     private void deleteHandledMessages() {
-        if (store.log().delete(name, deleteUpTo, PAGE_SIZE) == PAGE_SIZE) {
-            deleteTask.request();
+        try {
+            if (store.log().delete(name, deleteUpTo, PAGE_SIZE) == PAGE_SIZE) {
+                deleteTask.request();
+            }
+        } catch (RuntimeException failure) {
+            // After a failover, these positions may belong to new messages. The next heartbeat tells.
+            deleteUpTo = 0;
+            throw failure;
         }
     }
 
@@ -122,9 +128,9 @@ final class DurableTopic {
         if (progress == null
                 || !isRegistered
                 || listeners.stream()
-                        .anyMatch(listener -> progress.find(
-                                        listener.invoker().name.name(), nodeId)
-                                .isEmpty())) {
+                        .anyMatch(listener -> !listener.isRegistered()
+                                || progress.find(listener.invoker().name.name(), nodeId)
+                                        .isEmpty())) {
             register();
             return;
         }

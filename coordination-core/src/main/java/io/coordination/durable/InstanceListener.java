@@ -47,9 +47,19 @@ final class InstanceListener<T> implements LogListener {
     private volatile int failedAttempts;
     private volatile boolean isHandling;
 
+    /** Whether the position refers to a log that the database no longer has, as after a failover or a switch. */
+    private volatile boolean isLogReplaced;
+
+    /** The position at the previous heartbeat, so the next snapshot is newer. */
+    private volatile long checkedPosition;
+
     // Accessed only by the task
     private long savedPosition;
     private long savedAt;
+
+    /** The message at the position, or null if this listener has not read it. */
+    private @Nullable MessageId lastId;
+
     private long retryAt = Long.MIN_VALUE;
     private VectorClock clock = VectorClock.empty();
 
@@ -80,15 +90,25 @@ final class InstanceListener<T> implements LogListener {
 
     @Override
     public void onRegistered(Cursor instanceCursor, Cursor listenerCursor, Cursor headCursor) {
-        if (startPoint == null) {
+        // The timestamp distinguishes this log from the logs of other applications, and from a log whose tables
+        // were dropped
+        ProcessId sender = new ProcessId(
+                "topic-" + Integer.toHexString(instanceCursor.topic().hashCode()), headCursor.seenAt());
+        StartPoint known = startPoint;
+        if (known == null) {
             position = instanceCursor.position();
-            // The timestamp distinguishes this log from the logs of other applications, and from a log whose tables
-            // were dropped
-            ProcessId sender = new ProcessId(
-                    "topic-" + Integer.toHexString(instanceCursor.topic().hashCode()), headCursor.seenAt());
+            checkedPosition = 0;
+            isLogReplaced = false;
             startPoint = new StartPoint(sender, instanceCursor.position(), listenerCursor.position());
+        } else if (!known.sender().equals(sender)) {
+            isLogReplaced = true;
         }
         wake();
+    }
+
+    @Override
+    public boolean isRegistered() {
+        return startPoint != null;
     }
 
     @Override
@@ -99,7 +119,11 @@ final class InstanceListener<T> implements LogListener {
     @Override
     public void check(TopicProgress progress) {
         head = progress.head();
-        if (head > position) {
+        if (head < checkedPosition) {
+            isLogReplaced = true;
+        }
+        checkedPosition = position;
+        if (head > position || isLogReplaced) {
             wake();
         }
     }
@@ -112,12 +136,27 @@ final class InstanceListener<T> implements LogListener {
         savedPosition = Math.max(savedPosition, currentStartPoint.position());
         try {
             boolean hasMore = true;
-            while (hasMore && !shouldDefer()) {
+            while (hasMore && !isLogReplaced && !shouldDefer()) {
                 hasMore = handlePage(currentStartPoint);
             }
         } finally {
             saveCursor(currentStartPoint);
+            if (isLogReplaced) {
+                forgetPosition();
+            }
         }
+    }
+
+    /** The next heartbeat registers this listener again, with the position that the database has. */
+    private void forgetPosition() {
+        log.warn(
+                "The log of the topic \"{}\" has lost messages or was replaced, as after a failover or a switch of the database. The listener \"{}\" continues at the position that this database has stored, and may receive messages again.",
+                invoker.name.topic(),
+                invoker.name.name());
+        lastId = null;
+        savedPosition = 0;
+        failedAttempts = 0;
+        startPoint = null;
     }
 
     private boolean shouldDefer() {
@@ -131,23 +170,46 @@ final class InstanceListener<T> implements LogListener {
 
     /** Handles one page of the log, and returns whether more messages may remain. */
     private boolean handlePage(StartPoint currentStartPoint) {
-        List<LogEntry> page =
-                context.store().log().read(invoker.name.topic(), position, failedAttempts > 0 ? 1 : PAGE_SIZE);
-        boolean hasMore = page.size() == PAGE_SIZE || (failedAttempts > 0 && !page.isEmpty());
+        List<LogEntry> page = readAfterPosition(failedAttempts > 0 ? 1 : PAGE_SIZE);
+        boolean hasMore = page.size() >= PAGE_SIZE || (failedAttempts > 0 && !page.isEmpty());
         for (LogEntry entry : page) {
             if (entry.position() > position + 1) {
                 skipTo(entry.position() - 1, currentStartPoint);
             }
-            if (task.isStopped() || (accepts(entry) && !handle(entry, currentStartPoint))) {
+            if (task.isStopped() || isLogReplaced || (accepts(entry) && !handle(entry, currentStartPoint))) {
                 return true;
             }
             position = entry.position();
+            lastId = entry.id();
             failedAttempts = 0;
             if (context.time().nanos() - savedAt >= SAVE_INTERVAL_NANOS) {
                 saveCursor(currentStartPoint);
             }
         }
         return hasMore;
+    }
+
+    /** Includes the message at the position in the read, because its position may have been assigned again. */
+    private List<LogEntry> readAfterPosition(int maximum) {
+        int overlap = lastId == null ? 0 : 1;
+        List<LogEntry> page = context.store().log().read(invoker.name.topic(), position - overlap, maximum + overlap);
+        return startsAtPosition(page) ? page.subList(1, page.size()) : page;
+    }
+
+    /** Also notices if another message has taken the position. */
+    private boolean startsAtPosition(List<LogEntry> page) {
+        boolean isAtPosition = !page.isEmpty() && page.get(0).position() == position;
+        if (isAtPosition && !page.get(0).id().equals(lastId)) {
+            isLogReplaced = true;
+        }
+        return isAtPosition;
+    }
+
+    /** In another log, the position would mark unknown messages as handled. */
+    private boolean isPositionInLog() {
+        return lastId != null
+                && startsAtPosition(context.store().log().read(invoker.name.topic(), position - 1, 1))
+                && !isLogReplaced;
     }
 
     private void skipTo(long last, StartPoint currentStartPoint) {
@@ -160,6 +222,7 @@ final class InstanceListener<T> implements LogListener {
                 invoker.name.topic());
         context.observers().tell(observer -> observer.skipped(skipped));
         position = last;
+        lastId = null;
         failedAttempts = 0;
     }
 
@@ -248,7 +311,7 @@ final class InstanceListener<T> implements LogListener {
 
     private void saveCursor(StartPoint currentStartPoint) {
         long currentPosition = position;
-        if (currentPosition > savedPosition) {
+        if (currentPosition > savedPosition && isPositionInLog()) {
             if (savedPosition < currentStartPoint.deliveriesUpTo()) {
                 context.store().deliveries().clear(invoker.name, currentPosition);
             }
@@ -275,6 +338,8 @@ final class InstanceListener<T> implements LogListener {
     public void resume() {
         // The next registration determines where to continue, as for a new instance
         startPoint = null;
+        lastId = null;
+        savedPosition = 0;
         failedAttempts = 0;
         task.resume();
     }

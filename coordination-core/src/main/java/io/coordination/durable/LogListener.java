@@ -12,6 +12,9 @@ sealed interface LogListener permits InstanceListener, SharedListener {
     /** Called when the listener has been registered, and again if other instances had evicted this instance. */
     void onRegistered(Cursor instanceCursor, Cursor listenerCursor, Cursor head);
 
+    /** Whether the listener knows where to continue. */
+    boolean isRegistered();
+
     /** Called when the log has new messages. */
     void wake();
 

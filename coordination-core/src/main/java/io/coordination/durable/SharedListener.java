@@ -73,6 +73,11 @@ final class SharedListener<T> implements LogListener {
     }
 
     @Override
+    public boolean isRegistered() {
+        return isRegistered;
+    }
+
+    @Override
     public void wake() {
         if (isRegistered) {
             stepper.act(dispatcher::wake);

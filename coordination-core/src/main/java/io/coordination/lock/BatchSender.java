@@ -42,6 +42,10 @@ final class BatchSender {
         return sendCalls(batch).stream().map(this::trackSearches).toList();
     }
 
+    long forgottenSearches() {
+        return unansweredSearches.forgotten();
+    }
+
     /** Records a search that fails, and extends the release that follows it to all permits. */
     private SentCall trackSearches(SentCall sent) {
         StoreCall call = sent.call();

@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.Internal;
 import io.coordination.lock.CallQueue.Limits;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Workers;
@@ -46,6 +47,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     private final Duration timeout;
     private final ExecutorService callExecutor;
     private final ExecutorService checkExecutor;
+    private final BatchSender sender;
     private final BatchDispatcher dispatcher;
 
     private volatile @Nullable Throwable problem;
@@ -61,7 +63,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
             BlockingLeaseStore store, String name, Duration timeout, TimeSource time, Scheduler scheduler) {
         this.store = store;
         this.timeout = timeout;
-        BatchSender sender = new BatchSender(store);
+        this.sender = new BatchSender(store);
         Limits limits = sender.supportsBatches()
                 ? new Limits(
                         LeaseBatches.MAXIMUM_SIZE,
@@ -124,6 +126,16 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     /** {@return the load, for meters} */
     public StoreCounts counts() {
         return dispatcher.counts();
+    }
+
+    /**
+     * {@return how many failed requests for a permit were forgotten, because there were too many} A permit that such a request has obtained expires with its lease.
+     *
+     * @hidden
+     */
+    @Internal
+    public long forgottenPermitRequests() {
+        return sender.forgottenSearches();
     }
 
     /**

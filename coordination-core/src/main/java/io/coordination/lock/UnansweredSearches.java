@@ -3,6 +3,7 @@ package io.coordination.lock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
 /**
@@ -16,6 +17,7 @@ final class UnansweredSearches {
     /** The first permit of each search, by the release that withdraws the search. */
     private final Map<LeaseRelease, Permit> firstPermits = new LinkedHashMap<>();
 
+    private final LongAdder forgotten = new LongAdder();
     private volatile boolean isEmpty = true;
 
     void add(Permit first, Ticket ticket) {
@@ -23,6 +25,7 @@ final class UnansweredSearches {
             firstPermits.put(new LeaseRelease(first.resource(), ticket), first);
             if (firstPermits.size() > MAX_SEARCHES) {
                 firstPermits.remove(firstPermits.keySet().iterator().next());
+                forgotten.increment();
             }
             isEmpty = false;
         }
@@ -49,5 +52,9 @@ final class UnansweredSearches {
             firstPermits.remove(new LeaseRelease(resource, ticket));
             isEmpty = firstPermits.isEmpty();
         }
+    }
+
+    long forgotten() {
+        return forgotten.sum();
     }
 }

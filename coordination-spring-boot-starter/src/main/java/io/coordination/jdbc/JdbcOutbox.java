@@ -63,9 +63,10 @@ public final class JdbcOutbox implements Outbox {
         writer.requireWritable(topic);
         Row row = new Row(writer.keys.newUnloggedKey(), owner, null, topic, payload, messageHeaders);
         writer.translateErrors(() -> {
-            Sql insert = writer.insertStatement(row, writer.nextTimestamp());
+            writer.prepareInsert();
             return writer.transaction.run(jdbc -> {
                 writer.requireReached(jdbc, topic);
+                Sql insert = writer.insertStatement(row, writer.nextTimestamp());
                 return jdbc.update(insert.text(), insert.values());
             });
         });

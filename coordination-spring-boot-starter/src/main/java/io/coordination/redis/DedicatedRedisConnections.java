@@ -1,6 +1,9 @@
 package io.coordination.redis;
 
 import io.coordination.Internal;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.dao.DataAccessException;
@@ -14,7 +17,7 @@ import org.springframework.util.ClassUtils;
 /**
  * Dedicated connections for locks, separate from the application's connections, which may be busy or broken.
  * {@link RedisLeaseStore}, {@link RedisRegistry} and {@link RedisMailbox} share them. With Lettuce there is one
- * connection for renewals and one for everything else; with Jedis there is a pool. Connections are opened on demand.
+ * connection for renewals and one for everything else; with Jedis there is a pool. Connections are opened on demand, and follow the factory if it leads to another Redis.
  *
  * <p>The connections also stay outside the caller's transaction, in which Redis would not reply before the commit.
  * Spring Data Redis looks up a thread's connection by its factory, and no transaction holds a connection from this
@@ -27,32 +30,90 @@ import org.springframework.util.ClassUtils;
 @Internal
 public final class DedicatedRedisConnections implements RedisConnectionFactory, AutoCloseable {
 
-    private static final boolean HAS_LETTUCE =
-            ClassUtils.isPresent("io.lettuce.core.RedisClient", DedicatedRedisConnections.class.getClassLoader());
+    /**
+     * @param address null if the factory is of an unknown kind
+     * @param copy a Jedis factory with a pool of its own, or null if the application's factory is used
+     */
+    private record Route(
+            FactoryOrigin origin,
+            @Nullable String address,
+            @Nullable RedisConnectionFactory copy) {}
 
     private final RedisConnectionFactory factory;
-
-    /** The factory to destroy on close, or null if the application's factory is used. */
-    private final @Nullable DisposableBean ownFactory;
 
     private final boolean isImplicit;
     private final RedisDriver mainDriver;
     private final RedisDriver renewalDriver;
     private final ConnectionFactoryRestarter factoryRestarter;
 
+    private final LongAdder droppedMessages = new LongAdder();
+    private final ReentrantLock switchLock = new ReentrantLock();
+    private volatile Route route;
+    private volatile Runnable onSwitch = () -> {};
+
     /** Creates connections with the settings of the application's factory. */
     public DedicatedRedisConnections(RedisConnectionFactory applicationFactory) {
-        this(applicationFactory, JedisAccess.copy(applicationFactory), false);
+        this(applicationFactory, false);
     }
 
-    private DedicatedRedisConnections(
-            RedisConnectionFactory applicationFactory, @Nullable RedisConnectionFactory copy, boolean isImplicit) {
+    private DedicatedRedisConnections(RedisConnectionFactory applicationFactory, boolean isImplicit) {
         this.isImplicit = isImplicit;
-        this.factory = copy == null ? applicationFactory : copy;
-        this.ownFactory = (DisposableBean) copy;
+        this.factory = applicationFactory;
         this.factoryRestarter = new ConnectionFactoryRestarter(factory);
+        this.route = routeTo(origin());
         this.mainDriver = newDriver();
         this.renewalDriver = newDriver();
+    }
+
+    private Route routeTo(FactoryOrigin origin) {
+        return new Route(origin, origin.address(), isImplicit ? null : JedisAccess.copy(factory));
+    }
+
+    /** Sets a listener that runs when the factory leads to another Redis, before that Redis is used. */
+    public void onSwitch(Runnable listener) {
+        onSwitch = listener;
+    }
+
+    /** Connections that were opened under another origin must be replaced. */
+    FactoryOrigin origin() {
+        return FactoryOrigin.of(factory);
+    }
+
+    /** Returns the factory that is to open the next connection. May block while that factory starts. */
+    RedisConnectionFactory prepareFactory() {
+        if (route.copy() == null) {
+            factoryRestarter.startIfStopped();
+        }
+        if (!route.origin().equals(origin())) {
+            follow();
+        }
+        return Objects.requireNonNullElse(route.copy(), factory);
+    }
+
+    private void follow() {
+        switchLock.lock();
+        try {
+            Route previous = route;
+            FactoryOrigin present = origin();
+            if (!previous.origin().equals(present)) {
+                // Until the listener has returned, other callers wait here
+                if (!Objects.equals(previous.address(), present.address())) {
+                    onSwitch.run();
+                }
+                route = routeTo(present);
+                destroyCopy(previous);
+            }
+        } finally {
+            switchLock.unlock();
+        }
+    }
+
+    void countDroppedMessage() {
+        droppedMessages.increment();
+    }
+
+    long droppedMessages() {
+        return droppedMessages.sum();
     }
 
     /**
@@ -71,7 +132,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     static DedicatedRedisConnections of(RedisConnectionFactory factory) {
         return factory instanceof DedicatedRedisConnections dedicated
                 ? dedicated
-                : new DedicatedRedisConnections(factory, null, true);
+                : new DedicatedRedisConnections(factory, true);
     }
 
     /**
@@ -91,8 +152,10 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     /** Creates a driver, which the caller must close. */
     RedisDriver newDriver() {
-        return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce && usesDefaultGetConnection(lettuce)
-                ? new LettuceDriver(lettuce, factoryRestarter)
+        return FactoryOrigin.HAS_LETTUCE
+                        && factory instanceof LettuceConnectionFactory lettuce
+                        && usesDefaultGetConnection(lettuce)
+                ? new LettuceDriver(lettuce, this)
                 : new TemplateDriver(this);
     }
 
@@ -108,9 +171,13 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
         mainDriver.close();
         renewalDriver.close();
         factoryRestarter.close();
-        if (ownFactory != null) {
+        destroyCopy(route);
+    }
+
+    private static void destroyCopy(Route former) {
+        if (former.copy() instanceof DisposableBean copy) {
             try {
-                ownFactory.destroy();
+                copy.destroy();
             } catch (Exception e) {
                 throw new IllegalStateException("Failed to close the Redis connections used for locks.", e);
             }
@@ -119,18 +186,17 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     @Override
     public RedisConnection getConnection() {
-        factoryRestarter.startIfStopped();
-        return factory.getConnection();
+        return prepareFactory().getConnection();
     }
 
     @Override
     public RedisClusterConnection getClusterConnection() {
-        return factory.getClusterConnection();
+        return prepareFactory().getClusterConnection();
     }
 
     @Override
     public RedisSentinelConnection getSentinelConnection() {
-        return factory.getSentinelConnection();
+        return prepareFactory().getSentinelConnection();
     }
 
     @Override

@@ -43,7 +43,7 @@ final class LettuceConnector {
     }
 
     private final LettuceConnectionFactory factory;
-    private final ConnectionFactoryRestarter factoryRestart;
+    private final DedicatedRedisConnections connections;
 
     /**
      * Connects in the background, because Lettuce waits for an unresponsive server for the full command timeout, one
@@ -54,8 +54,8 @@ final class LettuceConnector {
     private final Executor delayedExecutor = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, connectExecutor);
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
 
-    LettuceConnector(LettuceConnectionFactory factory, ConnectionFactoryRestarter factoryRestart) {
-        this.factoryRestart = factoryRestart;
+    LettuceConnector(LettuceConnectionFactory factory, DedicatedRedisConnections connections) {
+        this.connections = connections;
         this.factory = factory;
     }
 
@@ -97,7 +97,7 @@ final class LettuceConnector {
     }
 
     private OpenConnection open() {
-        factoryRestart.startIfStopped();
+        connections.prepareFactory();
         AbstractRedisClient client = factory.getRequiredNativeClient();
         if (client instanceof RedisClusterClient cluster) {
             StatefulRedisClusterConnection<byte[], byte[]> connection = cluster.connect(ByteArrayCodec.INSTANCE);

@@ -49,9 +49,12 @@ final class LettuceDriver implements RedisDriver {
 
     private final ReentrantLock connectLock = new ReentrantLock();
 
-    LettuceDriver(LettuceConnectionFactory factory, ConnectionFactoryRestarter restart) {
+    /** The origin at the time of the current attempt. Guarded by the lock. */
+    private @Nullable FactoryOrigin origin;
+
+    LettuceDriver(LettuceConnectionFactory factory, DedicatedRedisConnections connections) {
         this.factory = factory;
-        this.connector = new LettuceConnector(factory, restart);
+        this.connector = new LettuceConnector(factory, connections);
     }
 
     @Override
@@ -189,10 +192,12 @@ final class LettuceDriver implements RedisDriver {
         connectLock.lock();
         try {
             CompletableFuture<OpenConnection> attempt = currentAttempt.get();
+            FactoryOrigin present = FactoryOrigin.of(factory);
             if (attempt == null
                     || attempt.isCompletedExceptionally()
-                    || (attempt.isDone() && !attempt.join().connection().isOpen())) {
+                    || (attempt.isDone() && (!attempt.join().connection().isOpen() || !present.equals(origin)))) {
                 close();
+                origin = present;
                 attempt = connector.connect();
                 currentAttempt.set(attempt);
             }

@@ -24,14 +24,14 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     private static final Script SEND = Script.read("send");
 
     private final String address = new SecureNonces().hex();
-    private final RedisDriver redis;
+    private final DedicatedRedisConnections redis;
     private final String prefix;
     private volatile Consumer<String> receiver = text -> {};
     private volatile @Nullable RedisSubscription subscription;
 
     /** Creates a mailbox that uses the same prefix as the store. */
     public RedisMailbox(RedisConnectionFactory connections, String prefix) {
-        this.redis = DedicatedRedisConnections.of(connections).mainDriver();
+        this.redis = DedicatedRedisConnections.of(connections);
         this.prefix = prefix + ":mailbox:";
     }
 
@@ -54,12 +54,13 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
         // A response that arrives before the subscription is active would be lost
         current.firstAttempt.join();
         // The key is never written. In a cluster it routes all packets to one server, which preserves their order
-        redis.call(
-                SEND,
-                List.of(prefix + address),
-                packets.stream()
-                        .flatMap(packet -> Stream.of(prefix + packet.to(), packet.text()))
-                        .toArray(String[]::new));
+        redis.mainDriver()
+                .call(
+                        SEND,
+                        List.of(prefix + address),
+                        packets.stream()
+                                .flatMap(packet -> Stream.of(prefix + packet.to(), packet.text()))
+                                .toArray(String[]::new));
     }
 
     @Override

@@ -28,7 +28,7 @@ final class RedisSubscription {
     /** Takes messages off the client's event loop, because receivers call observers, which may use Redis. */
     private final ExecutorService dispatcher = Workers.atMost(1, MAX_QUEUED_MESSAGES, "coordination-redis-messages");
 
-    private final RedisDriver redis;
+    private final DedicatedRedisConnections connections;
     private final String channel;
     private final Consumer<String> receiver;
     private final Consumer<String> failureListener;
@@ -36,8 +36,12 @@ final class RedisSubscription {
     private volatile RedisDriver.@Nullable ChannelSubscription activeSubscription;
 
     /** @param failureListener receives the first failure of each outage */
-    RedisSubscription(RedisDriver redis, String channel, Consumer<String> receiver, Consumer<String> failureListener) {
-        this.redis = redis;
+    RedisSubscription(
+            DedicatedRedisConnections connections,
+            String channel,
+            Consumer<String> receiver,
+            Consumer<String> failureListener) {
+        this.connections = connections;
         this.channel = channel;
         this.receiver = receiver;
         this.failureListener = failureListener;
@@ -62,12 +66,16 @@ final class RedisSubscription {
         boolean hasWarned = false;
         while (stopped.getCount() > 0) {
             activeSubscription = null;
-            try (RedisDriver.ChannelSubscription opened = redis.listen(channel, this::receive)) {
-                activeSubscription = opened;
-                firstAttempt.complete(null);
-                hasWarned = false;
-                while (!awaitStop()) {
-                    opened.ping();
+            try {
+                FactoryOrigin origin = connections.origin();
+                try (RedisDriver.ChannelSubscription opened =
+                        connections.mainDriver().listen(channel, this::receive)) {
+                    activeSubscription = opened;
+                    firstAttempt.complete(null);
+                    hasWarned = false;
+                    while (!awaitStop() && origin.equals(connections.origin())) {
+                        opened.ping();
+                    }
                 }
             } catch (RuntimeException e) {
                 firstAttempt.complete(null);
@@ -102,6 +110,7 @@ final class RedisSubscription {
                 dispatcher.execute(() -> dispatch(text));
             }
         } catch (RejectedExecutionException full) {
+            connections.countDroppedMessage();
             log.debug("Dropping a message of {}, because too many are waiting", channel);
         }
     }

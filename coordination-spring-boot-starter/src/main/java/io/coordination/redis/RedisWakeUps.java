@@ -25,7 +25,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     private final SharedWakeUps wakeUps;
-    private final RedisDriver redis;
+    private final DedicatedRedisConnections redis;
     private final String channel;
     private volatile @Nullable RedisSubscription subscription;
 
@@ -37,7 +37,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
      */
     public RedisWakeUps(RedisConnectionFactory connections, String prefix, ProcessId self) {
         this.wakeUps = new SharedWakeUps(self, text -> {});
-        this.redis = DedicatedRedisConnections.of(connections).mainDriver();
+        this.redis = DedicatedRedisConnections.of(connections);
         this.channel = RedisLeaseStore.wakeUpChannel(prefix);
         start();
     }
@@ -45,6 +45,11 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     /** {@return the wake-ups to pass to the lock manager} */
     public SharedWakeUps wakeUps() {
         return wakeUps;
+    }
+
+    /** {@return how many wake-ups and packets of the mailbox were dropped, because too many were waiting} */
+    public long droppedMessages() {
+        return redis.droppedMessages();
     }
 
     @Override

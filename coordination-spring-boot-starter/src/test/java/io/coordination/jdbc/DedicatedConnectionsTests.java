@@ -43,6 +43,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -116,6 +117,23 @@ class DedicatedConnectionsTests {
                 Named.of("DBCP", DedicatedConnectionsTests::createDbcpPool),
                 Named.of("c3p0", DedicatedConnectionsTests::createC3p0Pool),
                 Named.of("Druid", DedicatedConnectionsTests::createDruidPool));
+    }
+
+    static Stream<Named<Function<DedicatedConnectionsTests, DataSource>>> unknownPool() {
+        return Stream.of(Named.of("a pool of an unknown kind", test -> {
+            DataSource hidden = test.createHikariPool();
+            return new AbstractDataSource() {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    return hidden.getConnection();
+                }
+
+                @Override
+                public Connection getConnection(String user, String password) throws SQLException {
+                    return getConnection();
+                }
+            };
+        }));
     }
 
     @ParameterizedTest
@@ -211,7 +229,7 @@ class DedicatedConnectionsTests {
     }
 
     @ParameterizedTest
-    @MethodSource("pools")
+    @MethodSource({"pools", "unknownPool"})
     void poolReportsWaitingThreads(Function<DedicatedConnectionsTests, DataSource> pool) throws Exception {
         DataSource dataSource = pool.apply(this);
         BooleanSupplier isStarved = PoolState.starvationCheck(dataSource);

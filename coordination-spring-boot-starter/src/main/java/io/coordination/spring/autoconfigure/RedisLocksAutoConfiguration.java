@@ -21,6 +21,8 @@ import io.coordination.spring.autoconfigure.internal.store.RedisOrJdbcStateStore
 import io.coordination.state.SharedStateStore;
 import io.coordination.store.StoreProvider;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -80,6 +82,12 @@ public final class RedisLocksAutoConfiguration {
                     RedisRegistry.class,
                     links -> {},
                     () -> new RedisJobStore(redis.dedicated(), redis.prefix));
+        }
+
+        @Bean
+        SmartInitializingSingleton coordinationRedisSwitch(
+                RedisConnections redis, ObjectProvider<DistributedLockManager> locks) {
+            return () -> locks.ifUnique(redis::endLeasesOnSwitch);
         }
 
         @Bean(destroyMethod = "close")

@@ -11,6 +11,7 @@ import io.coordination.journal.DurableOperations;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerLeaseStore;
+import io.coordination.redis.RedisWakeUps;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.state.AtomicStateManager;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -49,6 +50,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
         MeterRegistry registry = beans.getBean(MeterRegistry.class);
         beans.getBean(LockMeters.class).bindTo(registry);
         ifUnique(ThreadedLeaseStore.class, bean -> StoreMeters.bind(bean, registry));
+        ifUnique(RedisWakeUps.class, bean -> StoreMeters.bind(bean, registry));
         PeerLeaseStore store = beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
         beans.getBeanProvider(PeerChannel.class).ifAvailable(channel -> {
             new PeerMeters(channel, store, listedNodeIds).bindTo(registry);

@@ -1,15 +1,19 @@
 package io.coordination.spring.metrics;
 
 import io.coordination.lock.ThreadedLeaseStore;
+import io.coordination.redis.RedisWakeUps;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /** The meters for calls to a database or Redis. */
 final class StoreMeters {
 
+    private static final String PREFIX = "coordination.store.";
+    private static final String DROPPED = "Messages from Redis and failed permit requests that were dropped at a limit";
+
     private StoreMeters() {}
 
     static void bind(ThreadedLeaseStore store, MeterRegistry registry) {
-        Meters meters = new Meters(registry, "coordination.store.");
+        Meters meters = new Meters(registry, PREFIX);
         meters.gauge(
                 "waiting",
                 "Requests waiting for the store",
@@ -35,5 +39,12 @@ final class StoreMeters {
                 "Requests rejected because too many were waiting",
                 store,
                 source -> source.counts().rejections());
+        meters.with("kind", "permit").counter("dropped", DROPPED, store, ThreadedLeaseStore::forgottenPermitRequests);
+    }
+
+    static void bind(RedisWakeUps wakeUps, MeterRegistry registry) {
+        new Meters(registry, PREFIX)
+                .with("kind", "message")
+                .counter("dropped", DROPPED, wakeUps, RedisWakeUps::droppedMessages);
     }
 }

@@ -47,6 +47,11 @@ public final class BorrowedConnections implements Connections {
         return new BorrowedConnections(target, () -> worker.call(() -> connectNow(target)));
     }
 
+    /** Returns the same connections for an {@link ImpatientLookup}. */
+    BorrowedConnections impatient(Runnable onMismatch) {
+        return new BorrowedConnections(dataSource, new ImpatientLookup(dataSource, source, onMismatch));
+    }
+
     /** A lazy proxy would otherwise choose its database with the first statement. */
     private static Connection connectNow(DataSource dataSource) throws SQLException {
         Connection connection = dataSource.getConnection();
@@ -86,6 +91,11 @@ public final class BorrowedConnections implements Connections {
         } finally {
             waitingSince.remove(Thread.currentThread());
         }
+    }
+
+    @Override
+    public DataSource dataSource() {
+        return dataSource;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.coordination.jdbc.internal.connection;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** A source of connections in auto-commit mode, outside the caller's transaction. Thread-safe. */
@@ -19,6 +20,9 @@ public interface Connections {
 
     /** Returns a connection that the caller may keep, and must close. */
     Connection open() throws SQLException;
+
+    /** Returns the data source of the application that decides where the connections lead. */
+    DataSource dataSource();
 
     /** See {@link io.coordination.lock.LeaseStore#bottleneck}. */
     @Nullable

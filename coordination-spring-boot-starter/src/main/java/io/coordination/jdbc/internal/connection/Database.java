@@ -68,6 +68,23 @@ public final class Database {
                 explainer);
     }
 
+    /** Returns the pool that the calling thread would use, which must have no tenant. */
+    public Origin origin() {
+        return Origin.of(connections.dataSource());
+    }
+
+    /** Whether the application has replaced that pool or its URL. Takes no connection. */
+    public boolean hasLeft(Origin origin) {
+        return !origin.isCurrent(connections.dataSource());
+    }
+
+    /** Returns this database for an {@link ImpatientLookup}. Own connections make that lookup themselves. */
+    public Database impatient(Runnable onMismatch) {
+        return connections instanceof BorrowedConnections borrowed
+                ? new Database(borrowed.impatient(onMismatch), timeout, explainer)
+                : this;
+    }
+
     /** Runs statements in auto-commit mode. */
     public void run(Consumer<Session> statements) {
         call(session -> {

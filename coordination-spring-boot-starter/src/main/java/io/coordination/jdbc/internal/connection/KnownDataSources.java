@@ -1,7 +1,9 @@
 package io.coordination.jdbc.internal.connection;
 
+import io.coordination.jdbc.internal.dialect.Dialect;
 import java.lang.reflect.Method;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +114,21 @@ public final class KnownDataSources {
     static @Nullable ConnectionSettings readSettings(DataSource dataSource) {
         DataSource pool = findPool(dataSource);
         return pool == null ? null : Objects.requireNonNull(findReader(pool)).apply(pool);
+    }
+
+    /** Opens a connection with the current settings of the pool, which it bypasses. */
+    static Connection openWithSettings(DataSource dataSource, Function<Dialect, @Nullable String> setupSql)
+            throws SQLException {
+        try {
+            ConnectionSettings settings = readSettings(dataSource);
+            if (settings == null) {
+                throw new SQLException(
+                        "the settings of a " + dataSource.getClass().getName() + " are unknown");
+            }
+            return settings.open(setupSql);
+        } catch (RuntimeException | LinkageError failure) {
+            throw new SQLException("the pool's settings cannot be used: " + failure, failure);
+        }
     }
 
     /** Returns the URL that is configured for a pool, without reading its credentials. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -39,15 +40,6 @@ public final class OwnConnections implements Connections, AutoCloseable {
     private static final long CHECK_INTERVAL = TimeUnit.MINUTES.toNanos(1);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The pool behind the data source and its URL. Both are null if the pool is of an unknown kind. */
-    private record Origin(
-            @Nullable DataSource pool, @Nullable Object url) {
-        static Origin of(DataSource dataSource) {
-            DataSource pool = KnownDataSources.findPool(dataSource);
-            return new Origin(pool, pool == null ? null : KnownDataSources.readUrl(pool));
-        }
-    }
-
     /**
      * The result of a check.
      *
@@ -59,9 +51,20 @@ public final class OwnConnections implements Connections, AutoCloseable {
             Destination destination,
             @Nullable ConnectionPool pool,
             boolean isVerified,
+            int doubts,
             long checkedAt) {
-        boolean isCurrent(Origin present) {
-            return origin.equals(present) && (pool != null || System.nanoTime() - checkedAt < CHECK_INTERVAL);
+        boolean isCurrent(Origin present, int presentDoubts) {
+            return origin.equals(present)
+                    && doubts == presentDoubts
+                    && (pool != null || System.nanoTime() - checkedAt < CHECK_INTERVAL);
+        }
+    }
+
+    private static final class OtherDestinationException extends SQLTransientConnectionException {
+        private static final long serialVersionUID = 1L;
+
+        OtherDestinationException() {
+            super("The DataSource leads to another database than before. The next call follows it.");
         }
     }
 
@@ -82,9 +85,10 @@ public final class OwnConnections implements Connections, AutoCloseable {
     private volatile Runnable onSwitch = () -> {};
     private final AtomicReference<@Nullable Route> route = new AtomicReference<>();
 
-    /** Whether a connection has led elsewhere since the last check. */
-    private volatile boolean isInDoubt;
+    /** How often a connection has led elsewhere. A route is checked again if this has risen since its check began. */
+    private final AtomicInteger doubts = new AtomicInteger();
 
+    private volatile boolean isSwitching;
     private volatile boolean isClosed;
 
     /**
@@ -119,6 +123,14 @@ public final class OwnConnections implements Connections, AutoCloseable {
     @Override
     public <T> T execute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException {
         precondition.run();
+        try {
+            return executeOnCurrentRoute(purpose, timeout, work);
+        } catch (OtherDestinationException beforeTheWork) {
+            return executeOnCurrentRoute(purpose, timeout, work);
+        }
+    }
+
+    private <T> T executeOnCurrentRoute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException {
         Route used = currentRoute();
         ConnectionPool pool = used.pool();
         if (pool != null) {
@@ -145,15 +157,15 @@ public final class OwnConnections implements Connections, AutoCloseable {
     /** An answer of the former database must not be taken for one of the new database. */
     private <T> T requireNoSwitchSince(Route used, T result) throws SQLException {
         if (!used.destination().equals(Objects.requireNonNull(route.get()).destination())) {
-            throw doubt();
+            throw new SQLTransientConnectionException(
+                    "The DataSource has switched to another database during this call.");
         }
         return result;
     }
 
     private SQLException doubt() {
-        isInDoubt = true;
-        return new SQLTransientConnectionException(
-                "The DataSource leads to another database than before. The next call follows it.");
+        doubts.incrementAndGet();
+        return new OtherDestinationException();
     }
 
     /** The connection is aborted if the data source later leads to another database. */
@@ -163,6 +175,11 @@ public final class OwnConnections implements Connections, AutoCloseable {
         Connection connection = used.pool() == null ? borrowed.open() : openVerified(used.destination());
         keptConnections.add(connection);
         return connection;
+    }
+
+    @Override
+    public DataSource dataSource() {
+        return dataSource;
     }
 
     @Override
@@ -177,7 +194,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
 
     private Route currentRoute() throws SQLException {
         Route known = route.get();
-        return known != null && !isInDoubt && known.isCurrent(Origin.of(dataSource))
+        return known != null && !isSwitching && known.isCurrent(Origin.of(dataSource), doubts.get())
                 ? known
                 : worker.call(this::checkIfDue);
     }
@@ -188,24 +205,28 @@ public final class OwnConnections implements Connections, AutoCloseable {
         try {
             Origin origin = Origin.of(dataSource);
             Route known = route.get();
-            if (known != null && !isInDoubt && known.isCurrent(origin)) {
+            int seenDoubts = doubts.get();
+            if (known != null && known.isCurrent(origin, seenDoubts)) {
                 return known;
             }
+            boolean wasVerified = known != null && known.isVerified() && known.doubts() == seenDoubts;
             if (known != null
-                    && known.isVerified()
-                    && !isInDoubt
-                    && tryUse(origin, known.destination(), true) == null) {
-                // The pool may be exhausted, and is not needed if the database is still the same
+                    && wasVerified
+                    && known.origin().equals(origin)
+                    && tryUse(origin, seenDoubts, known.destination(), true) == null) {
+                // The pool may be exhausted, and is not needed while it is the same
                 return Objects.requireNonNull(route.get());
             }
             record Pooled(Destination destination, boolean hasTable) {}
-            Pooled pooled = borrowed.execute(
+
+            Connections lookup = wasVerified ? borrowed.impatient(doubts::incrementAndGet) : borrowed;
+            Pooled pooled = lookup.execute(
                     Purpose.OTHER,
                     CHECK_TIMEOUT,
                     connection -> new Pooled(Destination.of(connection), hasTable(connection)));
-            String problem = tryUse(origin, pooled.destination(), pooled.hasTable());
+            String problem = tryUse(origin, seenDoubts, pooled.destination(), pooled.hasTable());
             if (problem != null) {
-                install(new Route(origin, pooled.destination(), null, false, System.nanoTime()));
+                install(new Route(origin, pooled.destination(), null, false, seenDoubts, System.nanoTime()));
                 warnOnce(problem);
             }
             return Objects.requireNonNull(route.get());
@@ -222,12 +243,12 @@ public final class OwnConnections implements Connections, AutoCloseable {
         worker.call(() -> {
             // A check that holds the lock may be waiting for the pool
             Route known = route.get();
-            return known == null && tryUse(Origin.of(dataSource), expected, true) == null;
+            return known == null && tryUse(Origin.of(dataSource), doubts.get(), expected, true) == null;
         });
     }
 
     /** Switches to own connections if one leads to the destination. Otherwise, returns the reason why not. */
-    private @Nullable String tryUse(Origin origin, Destination expected, boolean needsTable) {
+    private @Nullable String tryUse(Origin origin, int seenDoubts, Destination expected, boolean needsTable) {
         Connection connection = null;
         try {
             connection = openWithSettings();
@@ -238,7 +259,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
             ConnectionPool pool = new ConnectionPool(() -> openVerified(expected), IDLE_TIMEOUT);
             pool.add(connection);
             connection = null;
-            install(new Route(origin, expected, pool, true, System.nanoTime()));
+            install(new Route(origin, expected, pool, true, seenDoubts, System.nanoTime()));
             return null;
         } catch (SQLException failure) {
             return String.valueOf(failure.getMessage());
@@ -251,7 +272,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
         Route previous = route.get();
         boolean isSwitch = previous != null && !previous.destination().equals(next.destination());
         // Until the listener has returned, other callers wait for the check
-        isInDoubt = isSwitch;
+        isSwitching = isSwitch;
         closePool(route.getAndSet(next));
         if (isClosed) {
             closePool(next);
@@ -264,7 +285,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
             try {
                 onSwitch.run();
             } finally {
-                isInDoubt = false;
+                isSwitching = false;
             }
         }
     }
@@ -273,7 +294,8 @@ public final class OwnConnections implements Connections, AutoCloseable {
         checkLock.lock();
         try {
             if (refused.equals(route.get())) {
-                install(new Route(refused.origin(), refused.destination(), null, true, System.nanoTime()));
+                install(new Route(
+                        refused.origin(), refused.destination(), null, true, refused.doubts(), System.nanoTime()));
             }
         } finally {
             checkLock.unlock();
@@ -301,16 +323,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
     }
 
     private Connection openWithSettings() throws SQLException {
-        try {
-            ConnectionSettings settings = KnownDataSources.readSettings(dataSource);
-            if (settings == null) {
-                throw new SQLException(
-                        "the settings of a " + dataSource.getClass().getName() + " are unknown");
-            }
-            return settings.open(setupSql);
-        } catch (RuntimeException | LinkageError failure) {
-            throw new SQLException("the pool's settings cannot be used: " + failure, failure);
-        }
+        return KnownDataSources.openWithSettings(dataSource, setupSql);
     }
 
     private boolean hasTable(Connection connection) throws SQLException {

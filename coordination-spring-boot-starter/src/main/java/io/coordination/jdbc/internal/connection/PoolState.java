@@ -1,9 +1,18 @@
 package io.coordination.jdbc.internal.connection;
 
+import io.coordination.runtime.Workers;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.BeansException;
 import org.springframework.util.ClassUtils;
@@ -11,11 +20,20 @@ import org.springframework.util.ClassUtils;
 /** Asks a pool of the application how busy it is. Uses property names, because all pools are optional dependencies. */
 public final class PoolState {
 
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final String HIKARI_WAITING = "hikariPoolMXBean.threadsAwaitingConnection";
 
     /** The number of waiting threads in HikariCP, Tomcat, c3p0 and Druid. */
     private static final List<String> WAITING =
             List.of(HIKARI_WAITING, "waitCount", "numThreadsAwaitingCheckoutDefaultUser", "waitThreadCount");
+
+    /** Longer than it takes to open a connection. */
+    private static final Duration PROBE_PATIENCE = Duration.ofMillis(500);
+
+    /** When the current probe of each data source began. */
+    private static final Map<DataSource, Long> PROBES = new ConcurrentHashMap<>();
+
+    private static final Executor PROBE_WORKERS = Workers.onDemand("coordination-pool-probe");
 
     private PoolState() {}
 
@@ -26,12 +44,34 @@ public final class PoolState {
     }
 
     /**
-     * Returns a check whether threads are waiting for the pool that the data source selects for the calling thread. It returns false for a pool of an unknown kind.
+     * Returns a check whether threads are waiting for the pool that the data source selects for the calling thread. The check does not block. For a pool of an unknown kind, it must be repeated.
      */
     public static BooleanSupplier starvationCheck(DataSource dataSource) {
         DataSource pool = KnownDataSources.findPool(dataSource);
-        return () ->
-                pool != null && (WAITING.stream().anyMatch(property -> read(pool, property) > 0) || isDbcpFull(pool));
+        return pool == null
+                ? () -> isProbeWaiting(dataSource)
+                : () -> WAITING.stream().anyMatch(property -> read(pool, property) > 0) || isDbcpFull(pool);
+    }
+
+    /** Asks for a connection in the background, unless an earlier request is still waiting for one. */
+    private static boolean isProbeWaiting(DataSource dataSource) {
+        long now = System.nanoTime();
+        Long startedAt = PROBES.putIfAbsent(dataSource, now);
+        if (startedAt == null) {
+            PROBE_WORKERS.execute(() -> probe(dataSource));
+        }
+        return startedAt != null && now - startedAt > PROBE_PATIENCE.toNanos();
+    }
+
+    private static void probe(DataSource dataSource) {
+        try (Connection connection = dataSource.getConnection()) {
+            // A lazy proxy connects only now
+            connection.getMetaData();
+        } catch (SQLException | RuntimeException failure) {
+            log.debug("The application's pool has provided no connection", failure);
+        } finally {
+            PROBES.remove(dataSource);
+        }
     }
 
     /**

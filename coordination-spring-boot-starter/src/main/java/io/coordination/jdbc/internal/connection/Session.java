@@ -5,6 +5,7 @@ import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,11 @@ public final class Session extends JdbcTemplate {
     /** Returns the URL without its parameters. */
     public String url() {
         return ask(Destination::urlOf);
+    }
+
+    /** Unlike {@link #url}, it depends on the parameters, which may select a schema. */
+    public int urlHash() {
+        return ask(open -> Objects.hashCode(open.getMetaData().getURL()));
     }
 
     public String catalogName() {

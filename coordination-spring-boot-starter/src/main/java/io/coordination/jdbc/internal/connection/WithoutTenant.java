@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** Runs a call on a thread without thread-locals, so that a data source cannot choose the database of the caller's tenant. */
 final class WithoutTenant {
@@ -13,6 +14,14 @@ final class WithoutTenant {
 
     /** Waits uninterruptibly, because a connection that arrives later would never be closed. */
     <T> T call(SqlCall<T> call) throws SQLException {
+        return await(start(call));
+    }
+
+    <T> T get(Supplier<T> supplier) {
+        return start(supplier::get).join();
+    }
+
+    <T> CompletableFuture<T> start(SqlCall<T> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
         workers.execute(() -> {
             try {
@@ -21,6 +30,11 @@ final class WithoutTenant {
                 result.completeExceptionally(failure);
             }
         });
+        return result;
+    }
+
+    static <T> T await(CompletableFuture<T> result) throws SQLException {
+
         try {
             return result.join();
         } catch (CompletionException wrapper) {

@@ -1,9 +1,11 @@
 package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.FenceTable;
+import io.coordination.jdbc.internal.connection.CachedRead;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.jdbc.internal.connection.Origin;
 import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.connection.Session;
@@ -26,10 +28,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -58,7 +60,8 @@ public final class JdbcFenceStore implements FenceStore {
     private static final int MAX_RAISED_LEASES = 100;
 
     /** @param rows null if the database is not supported, or is the default of a router and has no table */
-    private record Setup(@Nullable FenceRows rows, boolean raisesAhead) {}
+    private record Setup(
+            Origin origin, int urlHash, @Nullable FenceRows rows, boolean raisesAhead) {}
 
     /** The connections to the application's database, or to the default database of its router. */
     private record Home(
@@ -70,12 +73,9 @@ public final class JdbcFenceStore implements FenceStore {
     private final @Nullable Home home;
     private final RequestBatcher<List<Lease>, List<Lease>> raises;
 
-    /** Concurrent callers share one read. */
-    private final RequestBatcher<Home, Setup> setupReads;
+    private final CachedRead<Setup> setup = new CachedRead<>(this::readSetup);
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-
-    private volatile @Nullable Setup setup;
 
     /** By physical connection, because tenants may share a URL but not their privileges. */
     private final Map<Connection, Boolean> reachesTable = Collections.synchronizedMap(new WeakHashMap<>());
@@ -100,36 +100,35 @@ public final class JdbcFenceStore implements FenceStore {
                     new CallersTransaction(dataSource, tables),
                     KnownDataSources.isRouted(dataSource));
         }
-        Executor workers = Workers.onDemand("coordination-fences");
-        raises = new RequestBatcher<>(workers, BATCH_SIZE, this::raiseAll);
-        setupReads = new RequestBatcher<>(workers, Integer.MAX_VALUE, batch -> {
-            Setup found = readSetup(batch.get(0));
-            return request -> found;
-        });
+        raises = new RequestBatcher<>(Workers.onDemand("coordination-fences"), BATCH_SIZE, this::raiseAll);
     }
 
-    private Setup setup(Home known) {
-        Setup found = setup;
+    private Setup setup() {
         try {
-            return found == null ? setupReads.send(known) : found;
+            return setup.get();
         } catch (DataAccessException failure) {
-            if (known.isRouted() && failure instanceof MissingTableException) {
-                Setup withoutTable = new Setup(null, false);
-                setup = withoutTable;
-                return withoutTable;
-            }
             throw tables.translateFailure(failure, "A fenced lock needs the table of the fencing guard, but ");
         }
     }
 
-    private Setup readSetup(Home known) {
-        Setup found = setup;
-        if (found != null) {
-            return found;
+    private Setup readSetup() {
+        Home known = Objects.requireNonNull(home);
+        Origin origin = known.outside().origin();
+        try {
+            return readSetup(known, origin);
+        } catch (MissingTableException missing) {
+            if (known.isRouted()) {
+                return new Setup(origin, 0, null, false);
+            }
+            throw missing;
         }
-        found = known.outside().call(jdbc -> {
+    }
+
+    private Setup readSetup(Home known, Origin origin) {
+
+        return known.outside().call(jdbc -> {
             if (!jdbc.dialect().isSupported()) {
-                return new Setup(null, false);
+                return new Setup(origin, 0, null, false);
             }
             FenceRows rows = FenceRows.read(jdbc, table);
             if (!rows.hasUsedAt() && hasWarned.compareAndSet(false, true)) {
@@ -140,20 +139,20 @@ public final class JdbcFenceStore implements FenceStore {
             }
             // Callers may hold all connections of the pool while they wait, so a batch needs connections of its own
             return new Setup(
+                    origin,
+                    jdbc.urlHash(),
                     rows,
                     !known.isRouted()
                             && rows.format().dialect().canPipeline(jdbc)
                             && Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
                                     known.connections().bypassesPool())));
         });
-        setup = found;
-        return found;
     }
 
     @Override
     public boolean prepare() {
         try {
-            return home == null || setup(home).rows() != null || home.isRouted();
+            return home == null || setup().rows() != null || home.isRouted();
         } catch (DataAccessException unavailable) {
             log.debug("The database of fenced locks does not respond yet", unavailable);
             return true;
@@ -162,7 +161,7 @@ public final class JdbcFenceStore implements FenceStore {
 
     @Override
     public List<Lease> raise(List<Lease> leases) {
-        Setup known = setup;
+        Setup known = setup.getIfKnown();
         return known != null && known.raisesAhead() && leases.size() <= MAX_RAISED_LEASES
                 ? raises.send(leases)
                 : List.of();
@@ -182,8 +181,7 @@ public final class JdbcFenceStore implements FenceStore {
     }
 
     private <T> Optional<T> runOutside(BiFunction<FenceRows, Session, T> statements) {
-        Setup known = setup;
-        FenceRows rows = known == null ? null : known.rows();
+        FenceRows rows = knownRows();
         return home == null || rows == null
                 ? Optional.empty()
                 : Optional.of(home.outside().call(jdbc -> statements.apply(rows, jdbc)));
@@ -223,9 +221,9 @@ public final class JdbcFenceStore implements FenceStore {
             return null;
         }
         if (mayHaveMoved(known)) {
-            setup = null;
+            setup.forget();
         }
-        if (setup == null) {
+        if (setup.getIfKnown() == null) {
             // Callers that wait for this lock may hold all connections of the pool
             known.statements()
                     .runInside(jdbc -> jdbc.execute((Connection borrowed) -> {
@@ -233,17 +231,24 @@ public final class JdbcFenceStore implements FenceStore {
                         return borrowed;
                     }));
         }
-        return setup(known).rows();
+        return setup().rows();
     }
 
-    /** A new connection to another URL may come from a pool that has replaced the former one. */
+    private @Nullable FenceRows knownRows() {
+        Setup known = setup.getIfKnown();
+        return known == null ? null : known.rows();
+    }
+
+    /** Behind a data source of an unknown kind, only a new connection with another URL shows that the pool may have been replaced. */
     private boolean mayHaveMoved(Home known) {
-        Setup current = setup;
-        FenceRows rows = current == null ? null : current.rows();
-        return rows != null
-                && !known.isRouted()
-                && known.statements()
-                        .runInside(jdbc -> !rows.url().equals(jdbc.url())
+        Setup current = setup.getIfKnown();
+        if (current == null || current.rows() == null || known.isRouted()) {
+            return false;
+        }
+        return current.origin().isKnown()
+                ? known.outside().hasLeft(current.origin())
+                : known.statements()
+                        .runInside(jdbc -> current.urlHash() != jdbc.urlHash()
                                 && !reachesTable.containsKey(DriverTransactionStatus.unwrap(jdbc.connection())));
     }
 
@@ -318,8 +323,7 @@ public final class JdbcFenceStore implements FenceStore {
 
     @Override
     public void sweep() {
-        Setup known = setup;
-        FenceRows rows = known == null ? null : known.rows();
+        FenceRows rows = knownRows();
         if (home != null && rows != null) {
             rows.sweep(home.outside());
         }

@@ -1,14 +1,15 @@
 package io.coordination.jdbc.internal.schema;
 
+import io.coordination.jdbc.internal.connection.CachedRead;
 import io.coordination.jdbc.internal.connection.Database;
-import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.connection.Origin;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
-import io.coordination.runtime.Workers;
 import java.sql.Connection;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,40 +23,54 @@ public final class TableLocation {
 
     /** @param schemaPrefix the schema and a dot, or an empty string if the configured name needs none */
     private record Place(
-            Dialect dialect, String url, @Nullable String server, String catalog, String schemaPrefix) {}
+            Origin origin,
+            Dialect dialect,
+            String url,
+            int urlHash,
+            @Nullable String server,
+            String catalog,
+            String schemaPrefix) {}
 
-    private record Check(boolean isReached, long at) {}
+    private record Check(Place place, boolean isReached, long at) {}
 
     /** A connection that was rejected may have got its privileges since. */
     private static final long RECHECK_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    private final Database database;
     private final String table;
 
-    /** Concurrent callers share one read. */
-    private final RequestBatcher<Boolean, Place> reads;
+    private final CachedRead<Place> place;
 
     /** By physical connection, which never changes its server, but may share its URL with other tenants. */
     private final Map<Connection, Check> checks = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private volatile @Nullable Place place;
+    /** The physical connections with another URL that are no sign of a switch. */
+    private final Set<Connection> ofTenants =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     /** @param table one of the feature's tables, which share a schema */
     public TableLocation(Database database, String table) {
         this.table = table;
-        this.reads = new RequestBatcher<>(Workers.onDemand("coordination-tables"), Integer.MAX_VALUE, batch -> {
-            Place found = database.call(this::readPlace);
-            place = found;
-            return request -> found;
-        });
+        this.database = database;
+        this.place = new CachedRead<>(this::readPlace);
     }
 
-    private Place readPlace(Session jdbc) {
+    private Place readPlace() {
+        Origin origin = database.origin();
+        Place former = place.getIfKnown();
+        boolean isReplaced = former != null && !former.origin().equals(origin);
+        return (isReplaced ? database.impatient(place::forget) : database).call(jdbc -> readPlace(jdbc, origin));
+    }
+
+    private Place readPlace(Session jdbc, Origin origin) {
         Dialect dialect = jdbc.dialect();
         jdbc.execute("select 1 from " + table + " where 1 = 0");
         String qualified = table.contains(".") ? table : dialect.qualify(jdbc, table);
         return new Place(
+                origin,
                 dialect,
                 jdbc.url(),
+                jdbc.urlHash(),
                 serverOf(jdbc, dialect),
                 jdbc.catalogName(),
                 qualified.substring(0, qualified.length() - table.length()));
@@ -66,9 +81,20 @@ public final class TableLocation {
         place();
     }
 
+    /** On the same server, a connection of a new pool still reaches the former tables, which nobody reads. */
     private Place place() {
-        Place known = place;
-        return known == null ? reads.send(true) : known;
+        return place.getUnless(known -> database.hasLeft(known.origin()));
+    }
+
+    /** Behind a data source of an unknown kind, only a new connection with another URL shows that the pool may have been replaced. */
+    public void noticeSwitch(Session caller) {
+        Place known = place();
+        if (!known.origin().isKnown() && known.urlHash() != caller.urlHash()) {
+            Connection physical = DriverTransactionStatus.unwrap(caller.connection());
+            if (!ofTenants.contains(physical) && place.refresh().urlHash() != caller.urlHash()) {
+                ofTenants.add(physical);
+            }
+        }
     }
 
     /** Returns the name under which any connection to the database finds one of the tables. */
@@ -78,11 +104,20 @@ public final class TableLocation {
 
     /** Whether a caller's connection reaches the tables. Leaves its transaction intact, and usually sends nothing. */
     public boolean isReachedBy(Session caller) {
+        noticeSwitch(caller);
         Connection physical = DriverTransactionStatus.unwrap(caller.connection());
+        Place known = place.get();
         Check check = checks.get(physical);
-        if (check == null || (!check.isReached() && System.nanoTime() - check.at() > RECHECK_AFTER_NANOS)) {
-            // The second look reports a missing table, and notices a restarted server or a replaced pool
-            check = new Check(reaches(caller, place()) || reaches(caller, reads.send(true)), System.nanoTime());
+        if (check == null
+                || !check.place().equals(known)
+                || (!check.isReached() && System.nanoTime() - check.at() > RECHECK_AFTER_NANOS)) {
+            boolean isReached = reaches(caller, known);
+            if (!isReached) {
+                // The second look reports a missing table, and notices a restarted server
+                known = place.refresh();
+                isReached = reaches(caller, known);
+            }
+            check = new Check(known, isReached, System.nanoTime());
             checks.put(physical, check);
         }
         return check.isReached();

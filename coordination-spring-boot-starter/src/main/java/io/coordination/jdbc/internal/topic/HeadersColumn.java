@@ -1,15 +1,13 @@
 package io.coordination.jdbc.internal.topic;
 
+import io.coordination.jdbc.internal.connection.CachedRead;
 import io.coordination.jdbc.internal.connection.Database;
-import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Sql;
-import io.coordination.runtime.Workers;
 import io.coordination.work.internal.Headers;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** The column {@code headers}, which tables lack until the scripts of release 0.4 have run. Thread-safe. */
 public final class HeadersColumn {
@@ -18,20 +16,17 @@ public final class HeadersColumn {
 
     private final List<String> tables;
 
-    /** Concurrent callers share one read. */
-    private final RequestBatcher<Boolean, Boolean> reads;
+    private final CachedRead<Boolean> exists;
 
-    private volatile @Nullable Boolean exists;
     private volatile long checkedAt;
 
     public HeadersColumn(Database database, List<String> tables) {
         this.tables = tables;
-        this.reads = new RequestBatcher<>(Workers.onDemand("coordination-tables"), Integer.MAX_VALUE, batch -> {
+        this.exists = new CachedRead<>(() -> {
             boolean isFound = database.call(
                     jdbc -> tables.stream().allMatch(table -> TableFormat.hasColumn(jdbc, table, "headers")));
             checkedAt = System.nanoTime();
-            exists = isFound;
-            return request -> isFound;
+            return isFound;
         });
     }
 
@@ -39,14 +34,13 @@ public final class HeadersColumn {
      * Whether all the tables have the column. Only the first call blocks, so it must not hold a connection of theirs.
      */
     public boolean exists() {
-        Boolean known = exists;
-        return known == null ? reads.send(true) : known;
+        return exists.get();
     }
 
     /** Looks for a missing column again, at most once a minute. */
     public void refresh() {
         if (!exists() && System.nanoTime() - checkedAt > RECHECK_INTERVAL_NANOS) {
-            reads.send(true);
+            exists.refresh();
         }
     }
 

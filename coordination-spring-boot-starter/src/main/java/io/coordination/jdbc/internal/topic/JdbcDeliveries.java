@@ -56,7 +56,7 @@ public final class JdbcDeliveries implements Deliveries {
     @Override
     public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
             throws Exception {
-        Sql delete = delete(tables.location.qualify(tables.delivery), tables.id(listener, ""), position);
+        tables.location.prepare();
         try {
             return ListenerTransaction.of(call)
                     .execute(
@@ -68,6 +68,8 @@ public final class JdbcDeliveries implements Deliveries {
                                 transaction.setTimeoutUntilCompletion(timeout.plus(COMMIT_ALLOWANCE));
                                 callListener.run();
                                 requireReached(listener);
+                                Sql delete = delete(
+                                        tables.location.qualify(tables.delivery), tables.id(listener, ""), position);
                                 boolean isOurs = transaction.requireWithCommit(
                                                 delete,
                                                 CallersTransaction.Planning.EACH_TIME,

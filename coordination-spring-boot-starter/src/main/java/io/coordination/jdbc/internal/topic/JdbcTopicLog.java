@@ -8,6 +8,7 @@ import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicLog;
 import io.coordination.durable.TopicLog.AddedMessage;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
@@ -47,20 +48,21 @@ public final class JdbcTopicLog implements TopicLog {
         long number = outbox.nextTimestamp();
         Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload, headers);
         MessageId id = new MessageId(owner, number);
+        LogEntry entry = new LogEntry(0, id, payload, null, headers);
         outbox.translateErrors(() -> {
-            Function<Statements, Boolean> write = prepareWrite(row, new LogEntry(0, id, payload, null, headers));
+            // Before the caller's connection is taken, because these lookups may need another one
+            outbox.prepareInsert();
+            tables.location.prepare();
+            tables.headers.exists();
             return inTransaction
                     ? outbox.transaction.runInside(jdbc -> {
-                        outbox.requireReached(jdbc, topic);
                         Statements statements = new Statements(jdbc);
-                        boolean written = write.apply(statements);
+                        boolean written = prepareWrite(jdbc, row, entry).apply(statements);
                         statements.send();
                         return written;
                     })
-                    : outbox.transaction.runOutside(jdbc -> {
-                        outbox.requireReached(jdbc, topic);
-                        return Statements.runInTransaction(jdbc, dialect -> List.of("begin"), write);
-                    });
+                    : outbox.transaction.runOutside(jdbc -> Statements.runInTransaction(
+                            jdbc, dialect -> List.of("begin"), prepareWrite(jdbc, row, entry)));
         });
 
         if (inTransaction) {
@@ -71,11 +73,11 @@ public final class JdbcTopicLog implements TopicLog {
         return new AddedMessage(row, id);
     }
 
-    /** Looks up the tables before the caller's connection is taken, because that may need another one. */
-    private Function<Statements, Boolean> prepareWrite(Outbox.Row row, LogEntry entry) {
+    private Function<Statements, Boolean> prepareWrite(Session caller, Outbox.Row row, LogEntry entry) {
+        outbox.requireReached(caller, row.topic());
+        tables.location.noticeSwitch(caller);
         Sql insert = outbox.insertStatement(row, entry.id().number());
         String log = tables.location.qualify(tables.log);
-        tables.headers.exists();
         return statements -> {
             Sql append = tables.appendSql(statements.dialect, log, row.key(), row.topic(), entry);
             statements.execute(insert);

@@ -78,7 +78,13 @@ public final class OutboxWriter {
         return hybridClock.next(clock.now().micros());
     }
 
-    /** Returns the insert for a caller's connection. */
+    /** Looks up the table before the caller's connection is taken, because that may need another one. */
+    public void prepareInsert() {
+        location.prepare();
+        headers.exists();
+    }
+
+    /** Returns the insert for a caller's connection that {@link #requireReached} has accepted. */
     public Sql insertStatement(Row row, long writtenAt) {
         return headers.insert(
                 location.qualify(table.name()),

@@ -5,9 +5,6 @@ import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.LockStatus;
-import io.coordination.lock.Resource;
-import java.util.List;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,20 +31,10 @@ public record LockConnections(DedicatedConnections dataSource) implements AutoCl
         return new LockConnections(connections);
     }
 
-    /** Ends all leases when the data source switches to another database, which would grant their locks again. */
     public void endLeasesOnSwitch(DistributedLockManager locks) {
-        dataSource.connections().onSwitch(() -> endLeases(locks));
-    }
-
-    private static void endLeases(DistributedLockManager locks) {
-        List<Resource> held = locks.locks().stream()
-                .filter(lock -> lock.held() != null)
-                .map(LockStatus::resource)
-                .toList();
-        log.warn(
-                "The DataSource of the locks leads to another database now. Locks follow it, and the {} leases from the former database are revoked. Switch all instances at once: until then, they do not see each other's locks.",
-                held.size());
-        held.forEach(locks::revoke);
+        dataSource
+                .connections()
+                .onSwitch(new StoreSwitch("The DataSource of the locks leads to another database now.", locks));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure.internal.store;
 
+import io.coordination.lock.DistributedLockManager;
 import io.coordination.redis.DedicatedRedisConnections;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Redis;
@@ -42,6 +43,10 @@ public final class RedisConnections implements ApplicationListener<ContextClosed
             dedicated = new DedicatedRedisConnections(factory());
         }
         return dedicated;
+    }
+
+    public void endLeasesOnSwitch(DistributedLockManager locks) {
+        dedicated().onSwitch(new StoreSwitch("The connection factory of the locks leads to another Redis now.", locks));
     }
 
     @Override

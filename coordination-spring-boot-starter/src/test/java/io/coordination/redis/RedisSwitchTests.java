@@ -1,0 +1,153 @@
+package io.coordination.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
+import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.HotSwappableTargetSource;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** Tests that locks follow a connection factory that leads to another Redis from some point on. */
+class RedisSwitchTests {
+
+    private static final Resource SEAT = Resource.of("seat", "12");
+    private static final LockOptions ONE_HOUR =
+            LockOptions.defaults().withLease(Duration.ofHours(1)).withMaximumHold(Duration.ofHours(2));
+
+    private final String prefix = "switch:" + UUID.randomUUID();
+    private final List<DisposableBean> factories = new ArrayList<>();
+    private final ApplicationContextRunner application = new ApplicationContextRunner()
+            .withPropertyValues(
+                    "coordination.store=redis",
+                    "coordination.peers.enabled=false",
+                    "coordination.redis.prefix=" + prefix)
+            .withConfiguration(
+                    AutoConfigurations.of(CoordinationAutoConfiguration.class, RedisLocksAutoConfiguration.class));
+
+    @AfterEach
+    void destroyFactories() throws Exception {
+        for (DisposableBean factory : factories) {
+            factory.destroy();
+        }
+    }
+
+    private RedisConnectionFactory factory(String client, int database) {
+        var address = new RedisStandaloneConfiguration(
+                "localhost", RealRedis.connections().getPort());
+        address.setDatabase(database);
+        if (client.equals("Jedis")) {
+            JedisConnectionFactory jedis = new JedisConnectionFactory(address);
+            jedis.afterPropertiesSet();
+            factories.add(jedis);
+            return jedis;
+        }
+        LettuceConnectionFactory lettuce = new LettuceConnectionFactory(address);
+        lettuce.afterPropertiesSet();
+        factories.add(lettuce);
+        return lettuce;
+    }
+
+    private void assertOutcomeOfSwitch(
+            RedisConnectionFactory bean, Runnable change, int database, LeaseState expected) {
+        application.withBean(RedisConnectionFactory.class, () -> bean).run(context -> {
+            DistributedLockManager locks = context.getBean(DistributedLockManager.class);
+            try (Lease old = locks.acquire(SEAT, ONE_HOUR)) {
+                change.run();
+
+                try (Lease next = locks.acquire(Resource.of("report", "1"))) {
+                    assertThat(old.state()).isEqualTo(expected);
+                    assertThat(next.state()).isEqualTo(LeaseState.HELD);
+                    assertThat(new StringRedisTemplate(factory("Lettuce", database)).keys(prefix + ":*report*"))
+                            .hasSize(1);
+                }
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Lettuce, true, 1, LOST",
+        "Lettuce, false, 1, LOST",
+        "Jedis, true, 1, LOST",
+        "Lettuce, true, 0, HELD",
+        "Jedis, false, 0, HELD"
+    })
+    void replacedFactoryEndsLeasesOnlyIfItLeadsElsewhere(
+            String client, boolean isClassProxy, int database, LeaseState expected) {
+        HotSwappableTargetSource current = new HotSwappableTargetSource(factory(client, 0));
+        ProxyFactory proxy = new ProxyFactory(RedisConnectionFactory.class, current);
+        proxy.setProxyTargetClass(isClassProxy);
+
+        assertOutcomeOfSwitch(
+                (RedisConnectionFactory) proxy.getProxy(),
+                () -> current.swap(factory(client, database)),
+                database,
+                expected);
+    }
+
+    @Test
+    void lettuceThatRestartsWithOtherSettingsIsFollowed() {
+        LettuceConnectionFactory lettuce = (LettuceConnectionFactory) factory("Lettuce", 0);
+
+        assertOutcomeOfSwitch(
+                lettuce,
+                () -> {
+                    lettuce.stop();
+                    lettuce.getStandaloneConfiguration().setDatabase(1);
+                    lettuce.start();
+                },
+                1,
+                LeaseState.LOST);
+    }
+
+    @Test
+    void dedicatedJedisPoolFollowsAnotherHost() {
+        JedisConnectionFactory jedis = (JedisConnectionFactory) factory("Jedis", 0);
+
+        assertOutcomeOfSwitch(
+                jedis,
+                () -> {
+                    RedisStandaloneConfiguration address = Objects.requireNonNull(jedis.getStandaloneConfiguration());
+                    address.setDatabase(1);
+                    address.setHostName("127.0.0.1");
+                },
+                1,
+                LeaseState.LOST);
+    }
+
+    @Test
+    void databaseOfATenantDoesNotMoveLocks() {
+        LettuceConnectionFactory lettuce = (LettuceConnectionFactory) factory("Lettuce", 0);
+
+        assertOutcomeOfSwitch(
+                lettuce,
+                () -> {
+                    lettuce.getStandaloneConfiguration().setDatabase(1);
+                    lettuce.resetConnection();
+                },
+                0,
+                LeaseState.HELD);
+    }
+}
