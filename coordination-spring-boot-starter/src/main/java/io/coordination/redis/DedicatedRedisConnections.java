@@ -1,11 +1,8 @@
 package io.coordination.redis;
 
 import io.coordination.Internal;
-import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.RedisClusterConnection;
 import org.springframework.data.redis.connection.RedisConnection;
@@ -30,26 +27,12 @@ import org.springframework.util.ClassUtils;
 @Internal
 public final class DedicatedRedisConnections implements RedisConnectionFactory, AutoCloseable {
 
-    /**
-     * @param address null if the factory is of an unknown kind
-     * @param copy a Jedis factory with a pool of its own, or null if the application's factory is used
-     */
-    private record Route(
-            FactoryOrigin origin,
-            @Nullable String address,
-            @Nullable RedisConnectionFactory copy) {}
-
     private final RedisConnectionFactory factory;
-
+    private final FollowedFactory followed;
     private final boolean isImplicit;
     private final RedisDriver mainDriver;
     private final RedisDriver renewalDriver;
-    private final ConnectionFactoryRestarter factoryRestarter;
-
     private final LongAdder droppedMessages = new LongAdder();
-    private final ReentrantLock switchLock = new ReentrantLock();
-    private volatile Route route;
-    private volatile Runnable onSwitch = () -> {};
 
     /** Creates connections with the settings of the application's factory. */
     public DedicatedRedisConnections(RedisConnectionFactory applicationFactory) {
@@ -59,53 +42,18 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     private DedicatedRedisConnections(RedisConnectionFactory applicationFactory, boolean isImplicit) {
         this.isImplicit = isImplicit;
         this.factory = applicationFactory;
-        this.factoryRestarter = new ConnectionFactoryRestarter(factory);
-        this.route = routeTo(origin());
+        this.followed = new FollowedFactory(factory, original -> isImplicit ? null : JedisAccess.copy(original));
         this.mainDriver = newDriver();
         this.renewalDriver = newDriver();
     }
 
-    private Route routeTo(FactoryOrigin origin) {
-        return new Route(origin, origin.address(), isImplicit ? null : JedisAccess.copy(factory));
-    }
-
     /** Sets a listener that runs when the factory leads to another Redis, before that Redis is used. */
     public void onSwitch(Runnable listener) {
-        onSwitch = listener;
+        followed.onSwitch(listener);
     }
 
-    /** Connections that were opened under another origin must be replaced. */
     FactoryOrigin origin() {
-        return FactoryOrigin.of(factory);
-    }
-
-    /** Returns the factory that is to open the next connection. May block while that factory starts. */
-    RedisConnectionFactory prepareFactory() {
-        if (route.copy() == null) {
-            factoryRestarter.startIfStopped();
-        }
-        if (!route.origin().equals(origin())) {
-            follow();
-        }
-        return Objects.requireNonNullElse(route.copy(), factory);
-    }
-
-    private void follow() {
-        switchLock.lock();
-        try {
-            Route previous = route;
-            FactoryOrigin present = origin();
-            if (!previous.origin().equals(present)) {
-                // Until the listener has returned, other callers wait here
-                if (!Objects.equals(previous.address(), present.address())) {
-                    onSwitch.run();
-                }
-                route = routeTo(present);
-                destroyCopy(previous);
-            }
-        } finally {
-            switchLock.unlock();
-        }
+        return followed.origin();
     }
 
     void countDroppedMessage() {
@@ -122,7 +70,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
      * until {@link #close}, the factory is restarted whenever it is needed and has been stopped.
      */
     public void keepAvailable() {
-        factoryRestarter.allowRestart();
+        followed.allowRestart();
     }
 
     /**
@@ -155,7 +103,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
         return FactoryOrigin.HAS_LETTUCE
                         && factory instanceof LettuceConnectionFactory lettuce
                         && usesDefaultGetConnection(lettuce)
-                ? new LettuceDriver(lettuce, this)
+                ? new LettuceDriver(lettuce, followed)
                 : new TemplateDriver(this);
     }
 
@@ -170,33 +118,22 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     public void close() {
         mainDriver.close();
         renewalDriver.close();
-        factoryRestarter.close();
-        destroyCopy(route);
-    }
-
-    private static void destroyCopy(Route former) {
-        if (former.copy() instanceof DisposableBean copy) {
-            try {
-                copy.destroy();
-            } catch (Exception e) {
-                throw new IllegalStateException("Failed to close the Redis connections used for locks.", e);
-            }
-        }
+        followed.close();
     }
 
     @Override
     public RedisConnection getConnection() {
-        return prepareFactory().getConnection();
+        return followed.prepare().getConnection();
     }
 
     @Override
     public RedisClusterConnection getClusterConnection() {
-        return prepareFactory().getClusterConnection();
+        return followed.prepare().getClusterConnection();
     }
 
     @Override
     public RedisSentinelConnection getSentinelConnection() {
-        return prepareFactory().getSentinelConnection();
+        return followed.prepare().getSentinelConnection();
     }
 
     @Override

@@ -43,7 +43,7 @@ final class LettuceConnector {
     }
 
     private final LettuceConnectionFactory factory;
-    private final DedicatedRedisConnections connections;
+    private final FollowedFactory followed;
 
     /**
      * Connects in the background, because Lettuce waits for an unresponsive server for the full command timeout, one
@@ -54,8 +54,8 @@ final class LettuceConnector {
     private final Executor delayedExecutor = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, connectExecutor);
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
 
-    LettuceConnector(LettuceConnectionFactory factory, DedicatedRedisConnections connections) {
-        this.connections = connections;
+    LettuceConnector(LettuceConnectionFactory factory, FollowedFactory followed) {
+        this.followed = followed;
         this.factory = factory;
     }
 
@@ -97,7 +97,7 @@ final class LettuceConnector {
     }
 
     private OpenConnection open() {
-        connections.prepareFactory();
+        followed.prepare();
         AbstractRedisClient client = factory.getRequiredNativeClient();
         if (client instanceof RedisClusterClient cluster) {
             StatefulRedisClusterConnection<byte[], byte[]> connection = cluster.connect(ByteArrayCodec.INSTANCE);

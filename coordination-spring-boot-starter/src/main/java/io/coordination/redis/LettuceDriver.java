@@ -52,9 +52,9 @@ final class LettuceDriver implements RedisDriver {
     /** The origin at the time of the current attempt. Guarded by the lock. */
     private @Nullable FactoryOrigin origin;
 
-    LettuceDriver(LettuceConnectionFactory factory, DedicatedRedisConnections connections) {
+    LettuceDriver(LettuceConnectionFactory factory, FollowedFactory followed) {
         this.factory = factory;
-        this.connector = new LettuceConnector(factory, connections);
+        this.connector = new LettuceConnector(factory, followed);
     }
 
     @Override

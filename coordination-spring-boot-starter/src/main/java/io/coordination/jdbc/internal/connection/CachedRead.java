@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.connection;
 
 import io.coordination.runtime.Workers;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,14 +14,27 @@ public final class CachedRead<T> {
     private final RequestBatcher<Predicate<T>, T> reads;
     private volatile @Nullable T value;
 
+    private final AtomicInteger invalidations = new AtomicInteger();
+
     public CachedRead(Supplier<T> read) {
         reads = new RequestBatcher<>(Workers.onDemand("coordination-tables"), Integer.MAX_VALUE, outdatedChecks -> {
             T known = value;
             T found =
-                    known == null || outdatedChecks.stream().anyMatch(check -> check.test(known)) ? read.get() : known;
-            value = found;
+                    known == null || outdatedChecks.stream().anyMatch(check -> check.test(known)) ? load(read) : known;
             return request -> found;
         });
+    }
+
+    private T load(Supplier<T> read) {
+        while (true) {
+            int before = invalidations.get();
+            T found = read.get();
+            value = found;
+            if (invalidations.get() == before) {
+                return found;
+            }
+            value = null;
+        }
     }
 
     /** Blocks until the first read has succeeded. */
@@ -45,7 +59,9 @@ public final class CachedRead<T> {
         return reads.send(current -> true);
     }
 
+    /** Also discards a read that is in progress. */
     public void forget() {
+        invalidations.incrementAndGet();
         value = null;
     }
 }

@@ -36,21 +36,21 @@ final class ImpatientLookup implements SqlCall<Connection> {
         boolean isAnswered = request.handle((connection, failure) -> true)
                 .completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
+        return isAnswered ? WithoutTenant.await(request) : bypass(request);
+    }
+
+    private Connection bypass(CompletableFuture<Connection> request) throws SQLException {
         Connection substitute = null;
         try {
-            substitute = isAnswered
-                    ? null
-                    : worker.call(() -> KnownDataSources.openWithSettings(dataSource, dialect -> null));
-            if (substitute != null) {
-                Destination assumed = Destination.of(substitute);
-                Object unused = request.thenAccept(late -> compare(late, assumed));
-                return substitute;
-            }
+            substitute = worker.call(() -> KnownDataSources.openWithSettings(dataSource, dialect -> null));
+            Destination assumed = Destination.of(substitute);
+            Object unused = request.thenAccept(late -> compare(late, assumed));
+            return substitute;
         } catch (SQLException failure) {
             JdbcUtils.closeConnection(substitute);
             log.debug("Could not bypass the application's pool", failure);
+            return WithoutTenant.await(request);
         }
-        return WithoutTenant.await(request);
     }
 
     private void compare(Connection late, Destination assumed) {

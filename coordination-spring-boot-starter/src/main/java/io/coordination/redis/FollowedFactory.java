@@ -1,0 +1,99 @@
+package io.coordination.redis;
+
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+
+/** The application's connection factory, which may lead to another Redis from some point on. Thread-safe. */
+final class FollowedFactory implements AutoCloseable {
+
+    /**
+     * @param address null if the factory is of an unknown kind
+     * @param copy a factory with a pool of its own, or null if the application's factory is used
+     */
+    private record Route(
+            FactoryOrigin origin,
+            @Nullable String address,
+            @Nullable RedisConnectionFactory copy) {}
+
+    private final RedisConnectionFactory factory;
+    private final Function<RedisConnectionFactory, @Nullable RedisConnectionFactory> copier;
+    private final ConnectionFactoryRestarter restarter;
+    private final ReentrantLock switchLock = new ReentrantLock();
+    private volatile Route route;
+    private volatile Runnable onSwitch = () -> {};
+
+    /** @param copier returns a factory with the same settings and a pool of its own, or null */
+    FollowedFactory(
+            RedisConnectionFactory factory, Function<RedisConnectionFactory, @Nullable RedisConnectionFactory> copier) {
+        this.factory = factory;
+        this.copier = copier;
+        this.restarter = new ConnectionFactoryRestarter(factory);
+        this.route = routeTo(origin());
+    }
+
+    private Route routeTo(FactoryOrigin origin) {
+        return new Route(origin, origin.address(), copier.apply(factory));
+    }
+
+    void onSwitch(Runnable listener) {
+        onSwitch = listener;
+    }
+
+    void allowRestart() {
+        restarter.allowRestart();
+    }
+
+    /** Connections that were opened under another origin must be replaced. */
+    FactoryOrigin origin() {
+        return FactoryOrigin.of(factory);
+    }
+
+    /** Returns the factory that is to open the next connection. May block while that factory starts. */
+    RedisConnectionFactory prepare() {
+        if (route.copy() == null) {
+            restarter.startIfStopped();
+        }
+        if (!route.origin().equals(origin())) {
+            follow();
+        }
+        return Objects.requireNonNullElse(route.copy(), factory);
+    }
+
+    private void follow() {
+        switchLock.lock();
+        try {
+            Route previous = route;
+            FactoryOrigin present = origin();
+            if (!previous.origin().equals(present)) {
+                // Until the listener has returned, other callers wait for the lock
+                if (!Objects.equals(previous.address(), present.address())) {
+                    onSwitch.run();
+                }
+                route = routeTo(present);
+                destroyCopy(previous);
+            }
+        } finally {
+            switchLock.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        restarter.close();
+        destroyCopy(route);
+    }
+
+    private static void destroyCopy(Route former) {
+        if (former.copy() instanceof DisposableBean copy) {
+            try {
+                copy.destroy();
+            } catch (Exception e) {
+                throw new IllegalStateException("Failed to close the Redis connections used for locks.", e);
+            }
+        }
+    }
+}
