@@ -38,7 +38,7 @@ public interface StoreProvider {
         return Optional.empty();
     }
 
-    /** {@return the store of scheduled jobs} Without it, each instance keeps its own record of ticks, and warns of that. */
+    /** {@return the store of scheduled jobs} Without it, an application that has jobs needs a {@link JobStore} bean, or does not start. */
     default Optional<JobStore> jobs() {
         return Optional.empty();
     }

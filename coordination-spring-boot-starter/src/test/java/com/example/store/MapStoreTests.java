@@ -69,7 +69,7 @@ class MapStoreTests {
     }
 
     @Test
-    void storeWithoutDiscoveryNeedsLinksToBeTurnedOff() {
+    void storeWithOnlyLeasesIsRefusedForLinksAndJobs() {
         StoreProvider onlyLeases = new StoreProvider() {
             @Override
             public String name() {
@@ -85,9 +85,12 @@ class MapStoreTests {
         assertThatThrownBy(() -> start(onlyLeases))
                 .rootCause()
                 .hasMessageContaining("The store leases has no discovery");
-        try (var instance = start(onlyLeases, "--coordination.peers.enabled=false")) {
+        assertThatThrownBy(() -> start(onlyLeases, "--coordination.peers.enabled=false"))
+                .rootCause()
+                .hasMessageContaining("The store leases does not store jobs");
+        try (var instance = start(onlyLeases, "--coordination.peers.enabled=false", "--report=-")) {
             assertThat(instance.getBean(CoordinationNode.class).store()).isEqualTo("leases");
-            assertThat(instance.getBean(ScheduledJobs.class).warning()).isPresent();
+            assertThat(instance.getBean(ScheduledJobs.class).statuses()).isEmpty();
         }
     }
 
@@ -114,7 +117,7 @@ class MapStoreTests {
             received.add(text);
         }
 
-        @Scheduled(fixedRate = 1_000)
+        @Scheduled(cron = "${report:* * * * * *}")
         @SchedulerLock(name = "report")
         public void report() {}
     }

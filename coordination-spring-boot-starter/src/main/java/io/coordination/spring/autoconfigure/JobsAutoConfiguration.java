@@ -153,8 +153,12 @@ public final class JobsAutoConfiguration {
         @Bean
         @Lazy
         @ConditionalOnMissingBean
-        JobStore coordinationJobStore(StoreProvider provider, ObjectProvider<CoordinationNode> node) {
-            return provider.jobs().orElseGet(() -> createInMemoryStore(node.getObject()));
+        JobStore coordinationJobStore(StoreProvider provider) {
+            return provider.jobs()
+                    .orElseThrow(
+                            () -> new IllegalStateException(
+                                    "The store " + provider.name()
+                                            + " does not store jobs, so a tick could run on each instance. Implement StoreProvider.jobs(), or add a JobStore bean."));
         }
     }
 
