@@ -1,9 +1,13 @@
 package io.coordination.redis;
 
+import io.coordination.runtime.Workers;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
@@ -22,6 +26,7 @@ final class FollowedFactory implements AutoCloseable {
     private final RedisConnectionFactory factory;
     private final Function<RedisConnectionFactory, @Nullable RedisConnectionFactory> copier;
     private final ConnectionFactoryRestarter restarter;
+    private final Executor workers = Workers.onDemand("coordination-redis-connect");
     private final ReentrantLock switchLock = new ReentrantLock();
     private volatile Route route;
     private volatile Runnable onSwitch = () -> {};
@@ -47,9 +52,16 @@ final class FollowedFactory implements AutoCloseable {
         restarter.allowRestart();
     }
 
-    /** Connections that were opened under another origin must be replaced. */
+    /** Returns the origin for a thread without thread-locals, because a proxy may select the factory of a tenant. */
     FactoryOrigin origin() {
-        return FactoryOrigin.of(factory);
+        return factory instanceof Advised
+                ? RedisDriver.await(CompletableFuture.supplyAsync(() -> FactoryOrigin.of(factory), workers))
+                : FactoryOrigin.of(factory);
+    }
+
+    /** Whether connections that were opened under this origin must be replaced. */
+    boolean hasLeft(FactoryOrigin known) {
+        return !known.equals(FactoryOrigin.of(factory)) && !known.equals(origin());
     }
 
     /** Returns the factory that is to open the next connection. May block while that factory starts. */
@@ -57,7 +69,7 @@ final class FollowedFactory implements AutoCloseable {
         if (route.copy() == null) {
             restarter.startIfStopped();
         }
-        if (!route.origin().equals(origin())) {
+        if (hasLeft(route.origin())) {
             follow();
         }
         return Objects.requireNonNullElse(route.copy(), factory);

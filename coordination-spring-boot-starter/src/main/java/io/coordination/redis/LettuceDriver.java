@@ -42,6 +42,7 @@ final class LettuceDriver implements RedisDriver {
     private static final Duration REPLICATION_TIMEOUT = Duration.ofSeconds(1);
 
     private final LettuceConnectionFactory factory;
+    private final FollowedFactory followed;
     private final LettuceConnector connector;
 
     /** The current connection attempt, or null before the first call and after a failure. */
@@ -50,10 +51,12 @@ final class LettuceDriver implements RedisDriver {
     private final ReentrantLock connectLock = new ReentrantLock();
 
     /** The origin at the time of the current attempt. Guarded by the lock. */
-    private @Nullable FactoryOrigin origin;
+    private FactoryOrigin origin;
 
     LettuceDriver(LettuceConnectionFactory factory, FollowedFactory followed) {
         this.factory = factory;
+        this.followed = followed;
+        this.origin = followed.origin();
         this.connector = new LettuceConnector(factory, followed);
     }
 
@@ -192,12 +195,12 @@ final class LettuceDriver implements RedisDriver {
         connectLock.lock();
         try {
             CompletableFuture<OpenConnection> attempt = currentAttempt.get();
-            FactoryOrigin present = FactoryOrigin.of(factory);
+
             if (attempt == null
                     || attempt.isCompletedExceptionally()
-                    || (attempt.isDone() && (!attempt.join().connection().isOpen() || !present.equals(origin)))) {
+                    || (attempt.isDone() && (!attempt.join().connection().isOpen() || followed.hasLeft(origin)))) {
                 close();
-                origin = present;
+                origin = followed.origin();
                 attempt = connector.connect();
                 currentAttempt.set(attempt);
             }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +136,28 @@ class RedisSwitchTests {
                 },
                 1,
                 LeaseState.LOST);
+    }
+
+    @Test
+    void factoryOfATenantIsNoSwitch() {
+        ThreadLocal<RedisConnectionFactory> ofTenant = new ThreadLocal<>();
+        ProxyFactory proxy =
+                new ProxyFactory(RedisConnectionFactory.class, new HotSwappableTargetSource(factory("Lettuce", 0)) {
+                    @Override
+                    public synchronized Object getTarget() {
+                        return Objects.requireNonNullElse(ofTenant.get(), super.getTarget());
+                    }
+                });
+        AtomicInteger switches = new AtomicInteger();
+        try (DedicatedRedisConnections connections =
+                new DedicatedRedisConnections((RedisConnectionFactory) proxy.getProxy())) {
+            connections.onSwitch(switches::incrementAndGet);
+            ofTenant.set(factory("Lettuce", 1));
+
+            connections.getConnection().close();
+
+            assertThat(switches).hasValue(0);
+        }
     }
 
     @Test

@@ -125,7 +125,6 @@ public final class JdbcFenceStore implements FenceStore {
     }
 
     private Setup readSetup(Home known, Origin origin) {
-
         return known.outside().call(jdbc -> {
             if (!jdbc.dialect().isSupported()) {
                 return new Setup(origin, 0, null, false);
