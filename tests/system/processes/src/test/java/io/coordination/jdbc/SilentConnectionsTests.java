@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -52,6 +53,12 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 class SilentConnectionsTests {
 
     private static final Resource SEAT = Resource.named("seat");
+
+    /** A process that starts while Redis is being unpacked inherits the open file, which then cannot be executed. */
+    @BeforeAll
+    static void startRedis() {
+        RealRedis.connections();
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"Lettuce", "Jedis"})
