@@ -20,11 +20,11 @@ public interface DeadLetterStore {
     void put(StoredDeadLetter letter);
 
     /**
-     * Replaces a {@linkplain Deliveries delivery} with a dead letter. Does nothing if the delivery no longer exists.
+     * Replaces a {@linkplain Deliveries delivery} with a dead letter. Does nothing if the delivery no longer exists, or belongs to another message by now.
      *
      * @return whether the delivery existed
      */
-    boolean replaceDelivery(long position, StoredDeadLetter letter);
+    boolean replaceDelivery(LogEntry entry, StoredDeadLetter letter);
 
     /** {@return the oldest dead letters that match the filter} */
     List<StoredDeadLetter> find(Filter filter, int maximum);

@@ -30,10 +30,10 @@ public interface Deliveries {
      *
      * @param timeout the listener's timeout. The call fails if the database connection does not respond for much longer
      *     than this, because an interrupt cannot end that wait
-     * @return false if the delivery no longer existed, in which case the transaction is rolled back
+     * @return false if the delivery no longer existed, or belongs to another message by now, in which case the transaction is rolled back
      * @throws Exception if the transaction was not committed, or may not have been
      */
-    boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling handling) throws Exception;
+    boolean handle(ListenerName listener, LogEntry entry, Duration timeout, Inbox.Handling handling) throws Exception;
 
     /** Deletes the deliveries up to a position, and the keys that have no deliveries left. */
     void clear(ListenerName listener, long upTo);

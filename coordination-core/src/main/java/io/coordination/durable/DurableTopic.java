@@ -40,7 +40,6 @@ final class DurableTopic {
     private final SerialTask deleteTask;
 
     private volatile boolean isRegistered;
-    private volatile long deleteUpTo;
 
     DurableTopic(String name, DurableContext context, LogLinks links, Executor executor) {
         this.name = name;
@@ -82,14 +81,8 @@ final class DurableTopic {
     }
 
     private void deleteHandledMessages() {
-        try {
-            if (store.log().delete(name, deleteUpTo, PAGE_SIZE) == PAGE_SIZE) {
-                deleteTask.request();
-            }
-        } catch (RuntimeException failure) {
-            // After a failover, these positions may belong to new messages. The next heartbeat tells.
-            deleteUpTo = 0;
-            throw failure;
+        if (store.log().deleteHandled(name, PAGE_SIZE) == PAGE_SIZE) {
+            deleteTask.request();
         }
     }
 
@@ -139,8 +132,8 @@ final class DurableTopic {
         }
         listeners.forEach(listener -> listener.invoker().unreadable.onHead(progress.head()));
         listeners.forEach(listener -> listener.check(progress));
-        deleteUpTo = Math.max(progress.start(), advanceStart(progress, instanceTimeout));
-        if (progress.first() <= deleteUpTo) {
+        long start = Math.max(progress.start(), advanceStart(progress, instanceTimeout));
+        if (progress.first() <= start) {
             deleteTask.request();
         }
     }

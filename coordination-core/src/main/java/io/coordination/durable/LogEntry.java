@@ -9,18 +9,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A committed message in the log of its topic.
  *
+ * @param key the unique key of the message in the log. Unlike the position, it is never used for another message, even after a failover or in another database
  * @param position the gapless position in the topic, starting at 1
  * @param redelivery null if the message is for all listeners
  * @hidden
  */
 @Internal
 public record LogEntry(
-        long position, MessageId id, Body payload, @Nullable Redelivery redelivery, Headers headers) {
-
-    /** Creates an entry without headers. */
-    public LogEntry(long position, MessageId id, Body payload, @Nullable Redelivery redelivery) {
-        this(position, id, payload, redelivery, Headers.NONE);
-    }
+        String key,
+        long position,
+        MessageId id,
+        Body payload,
+        @Nullable Redelivery redelivery,
+        Headers headers) {
 
     /**
      * Marks an entry as the redelivery of a dead letter to the listener that failed to handle it.

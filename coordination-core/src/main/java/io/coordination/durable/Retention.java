@@ -83,7 +83,7 @@ final class Retention {
      */
     static Changes cleanUp(TopicProgress progress, long evictionTimeout, long expiredUpTo) {
         List<Cursor> evicted = new ArrayList<>();
-        long handledUpTo = progress.listeners().isEmpty() ? expiredUpTo : progress.head();
+        long handledUpTo = progress.listeners().isEmpty() ? Math.min(expiredUpTo, progress.head()) : progress.head();
         for (Cursor cursor : progress.cursors()) {
             if (cursor.isListener()) {
                 handledUpTo = Math.min(handledUpTo, progress.handledPosition(cursor));

@@ -241,10 +241,7 @@ final class SharedListener<T> implements LogListener {
      */
     private Outcome skip(LogEntry entry) throws Exception {
         return deliveries.handle(
-                        invoker.name,
-                        entry.position(),
-                        invoker.subscriber.options().timeout(),
-                        () -> {})
+                        invoker.name, entry, invoker.subscriber.options().timeout(), () -> {})
                 ? Outcome.DONE
                 : Outcome.LOST;
     }
@@ -264,10 +261,7 @@ final class SharedListener<T> implements LogListener {
             boolean wasClaimed = invoker.callInContext(message, () -> {
                 isBeginningTransaction.set(true);
                 return deliveries.handle(
-                        invoker.name,
-                        entry.position(),
-                        invoker.subscriber.options().timeout(),
-                        invocation);
+                        invoker.name, entry, invoker.subscriber.options().timeout(), invocation);
             });
             if (!wasClaimed) {
                 context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
@@ -287,8 +281,7 @@ final class SharedListener<T> implements LogListener {
 
     private Outcome moveToDeadLetters(LogEntry entry, int attempts, Throwable cause) {
         DeadLetterStore store = context.store().deadLetters();
-        return invoker.moveToDeadLetters(
-                        entry, attempts, cause, letter -> store.replaceDelivery(entry.position(), letter))
+        return invoker.moveToDeadLetters(entry, attempts, cause, letter -> store.replaceDelivery(entry, letter))
                 ? Outcome.DONE
                 : Outcome.LOST;
     }

@@ -84,9 +84,9 @@ public interface TopicLog {
     OptionalLong findFirstPositionSince(String topic, long time);
 
     /**
-     * Deletes messages up to the given position.
+     * Deletes messages up to the position of the topic's {@link Cursor.Kind#START START} cursor.
      *
      * @return the number of deleted messages
      */
-    int delete(String topic, long upTo, int maximum);
+    int deleteHandled(String topic, int maximum);
 }

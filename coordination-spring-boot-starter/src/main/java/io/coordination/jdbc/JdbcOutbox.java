@@ -65,8 +65,7 @@ public final class JdbcOutbox implements Outbox {
         writer.translateErrors(() -> {
             writer.prepareInsert();
             return writer.transaction.run(jdbc -> {
-                writer.requireReached(jdbc, topic);
-                Sql insert = writer.insertStatement(row, writer.nextTimestamp());
+                Sql insert = writer.insertStatement(jdbc, row, writer.nextTimestamp());
                 return jdbc.update(insert.text(), insert.values());
             });
         });

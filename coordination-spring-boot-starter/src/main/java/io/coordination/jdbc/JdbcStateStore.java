@@ -142,8 +142,11 @@ public final class JdbcStateStore implements SharedStateStore {
     private <T> T run(BiFunction<Session, String, T> statement) {
         OtherDataSource joined = findJoined();
         if (joined != null) {
-            String name = joined.location().qualify(table.name());
-            return joined.transaction().runInside(jdbc -> statement.apply(jdbc, name));
+            return joined.transaction()
+                    .runInside(jdbc -> statement.apply(
+                            jdbc,
+                            joined.location().requirePrefix(jdbc, "A shared state cannot join the transaction: ")
+                                    + table.name()));
         }
         Function<Session, T> onOwnDataSource = jdbc -> statement.apply(jdbc, table.name());
         return ignoresTransactions ? transaction.runOutside(onOwnDataSource) : transaction.run(onOwnDataSource);

@@ -60,7 +60,7 @@ final class FollowedFactory implements AutoCloseable {
     }
 
     /** Whether connections that were opened under this origin must be replaced. */
-    boolean hasLeft(FactoryOrigin known) {
+    boolean isReplaced(FactoryOrigin known) {
         return !known.equals(FactoryOrigin.of(factory)) && !known.equals(origin());
     }
 
@@ -69,7 +69,7 @@ final class FollowedFactory implements AutoCloseable {
         if (route.copy() == null) {
             restarter.startIfStopped();
         }
-        if (hasLeft(route.origin())) {
+        if (isReplaced(route.origin())) {
             follow();
         }
         return Objects.requireNonNullElse(route.copy(), factory);

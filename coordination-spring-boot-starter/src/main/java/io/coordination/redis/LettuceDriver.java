@@ -198,7 +198,7 @@ final class LettuceDriver implements RedisDriver {
 
             if (attempt == null
                     || attempt.isCompletedExceptionally()
-                    || (attempt.isDone() && (!attempt.join().connection().isOpen() || followed.hasLeft(origin)))) {
+                    || (attempt.isDone() && (!attempt.join().connection().isOpen() || followed.isReplaced(origin)))) {
                 close();
                 origin = followed.origin();
                 attempt = connector.connect();

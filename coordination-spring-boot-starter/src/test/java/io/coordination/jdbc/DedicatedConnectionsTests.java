@@ -43,7 +43,6 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -122,17 +121,7 @@ class DedicatedConnectionsTests {
     static Stream<Named<Function<DedicatedConnectionsTests, DataSource>>> unknownPool() {
         return Stream.of(Named.of("a pool of an unknown kind", test -> {
             DataSource hidden = test.createHikariPool();
-            return new AbstractDataSource() {
-                @Override
-                public Connection getConnection() throws SQLException {
-                    return hidden.getConnection();
-                }
-
-                @Override
-                public Connection getConnection(String user, String password) throws SQLException {
-                    return getConnection();
-                }
-            };
+            return new UnknownDataSource(() -> hidden);
         }));
     }
 

@@ -11,6 +11,7 @@ import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.DurableStore;
 import io.coordination.durable.ListenerName;
+import io.coordination.durable.LogEntry;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.PostgresDialect;
@@ -162,11 +163,9 @@ class JdbcDurableStoreContractTests {
     /** On PostgreSQL, later messages take another path than the first, so this test and the next use two messages. */
     @Test
     void deliveryIsKeptAfterUnnoticedRollback() throws Exception {
-        registerWithTwoDeliveries();
-
-        for (long position : List.of(1L, 2L)) {
+        for (LogEntry entry : registerWithTwoDeliveries()) {
             assertThatException()
-                    .isThrownBy(() -> store.deliveries().handle(SHIPPING, position, TIMEOUT, () -> {
+                    .isThrownBy(() -> store.deliveries().handle(SHIPPING, entry, TIMEOUT, () -> {
                         add("undone");
                         // Simulate a deadlock exception that the listener catches
                         assertThatException().isThrownBy(() -> jdbc.execute("select 1 from missing"));
@@ -175,26 +174,21 @@ class JdbcDurableStoreContractTests {
                             jdbc.execute("rollback");
                         }
                     }));
-            assertThat(store.deliveries().handle(SHIPPING, position, TIMEOUT, () -> add("shipped")))
+            assertThat(store.deliveries().handle(SHIPPING, entry, TIMEOUT, () -> add("shipped")))
                     .isTrue();
         }
 
-        assertThat(payloads(store)).containsExactly("shipped", "shipped");
+        assertThat(payloads(store)).containsExactly("first", "second", "shipped", "shipped");
         assertThat(jdbc.queryForList("select * from contract_outbox_delivery")).isEmpty();
     }
 
     @Test
     void networkTimeoutExceedsListenerTimeout() throws Exception {
-        registerWithTwoDeliveries();
         List<Integer> timeouts = new ArrayList<>();
 
-        for (long position : List.of(1L, 2L)) {
+        for (LogEntry entry : registerWithTwoDeliveries()) {
             store.deliveries()
-                    .handle(
-                            SHIPPING,
-                            position,
-                            TIMEOUT,
-                            () -> timeouts.add(jdbc.execute(Connection::getNetworkTimeout)));
+                    .handle(SHIPPING, entry, TIMEOUT, () -> timeouts.add(jdbc.execute(Connection::getNetworkTimeout)));
         }
 
         assertThat(timeouts).hasSize(2).containsOnly(60_000);
@@ -241,13 +235,17 @@ class JdbcDurableStoreContractTests {
         store.cursors().change(TOPIC, progress -> new Changes(List.of(listener), List.of()));
     }
 
-    private void registerWithTwoDeliveries() {
+    private List<LogEntry> registerWithTwoDeliveries() {
         register();
+        add("first");
+        add("second");
+        store.log().assignPositions(TOPIC, 2);
         store.deliveries().runExclusively(SHIPPING, transaction -> {
             transaction.begin(List.of(), 1, 0);
             transaction.write(0, Map.of(1L, "key", 2L, "key"), List.of(), List.of());
             return true;
         });
+        return store.log().read(TOPIC, 0, 2);
     }
 
     private void add(String payload) {

@@ -1,7 +1,10 @@
 package io.coordination.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.coordination.discovery.Mailbox;
+import io.coordination.job.JobStore;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
@@ -9,11 +12,16 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
+import io.coordination.state.SharedStateStore;
+import io.coordination.state.StoredState;
+import io.coordination.store.StoreProvider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +38,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Tests that locks follow a connection factory that leads to another Redis from some point on. */
+/** Tests that all features follow a connection factory that leads to another Redis from some point on. */
 class RedisSwitchTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
@@ -106,6 +114,45 @@ class RedisSwitchTests {
                 () -> current.swap(factory(client, database)),
                 database,
                 expected);
+    }
+
+    @Test
+    void jobsStatesAndMessagesFollowAReplacedFactory() throws Exception {
+        RedisConnectionFactory former = factory("Lettuce", 0);
+        HotSwappableTargetSource current = new HotSwappableTargetSource(former);
+        application
+                .withBean(
+                        RedisConnectionFactory.class,
+                        () -> ProxyFactory.getProxy(RedisConnectionFactory.class, current))
+                .withPropertyValues("coordination.peers.enabled=true")
+                .run(context -> {
+                    JobStore jobs = context.getBean(StoreProvider.class).jobs().orElseThrow();
+                    SharedStateStore states = context.getBean(SharedStateStore.class);
+                    Mailbox mailbox = context.getBean(Mailbox.class);
+                    Set<Object> received = ConcurrentHashMap.newKeySet();
+                    mailbox.open(received::add);
+                    context.getBean(RedisWakeUps.class).subscribe(received::add);
+                    assertThat(jobs.read(List.of("report")).rows()).isEmpty();
+                    assertThat(states.load("order", "1")).isNull();
+
+                    current.swap(factory("Lettuce", 1));
+                    ((DisposableBean) former).destroy();
+                    jobs.replace(List.of(new JobStore.Change("report", 0, new JobStore.Row(1, "state"), "")));
+                    states.replace("order", "1", "", new StoredState("paid", 1, 1, "pay", "stamp", "", null));
+
+                    RedisConnectionFactory green = factory("Lettuce", 1);
+                    assertThat(new RedisJobStore(green, prefix)
+                                    .read(List.of("report"))
+                                    .rows())
+                            .containsKey("report");
+                    assertThat(new RedisStateStore(green, prefix).load("order", "1"))
+                            .isNotNull();
+                    await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                        mailbox.send(List.of(new Mailbox.Packet(mailbox.address(), "packet")));
+                        new StringRedisTemplate(green).convertAndSend(prefix + ":wake-ups", "\nseat\n12");
+                        assertThat(received).contains("packet", SEAT);
+                    });
+                });
     }
 
     @Test

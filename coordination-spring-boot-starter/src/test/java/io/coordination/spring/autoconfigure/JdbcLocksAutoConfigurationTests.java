@@ -8,6 +8,7 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.UnknownDataSource;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
@@ -42,7 +43,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -171,19 +171,23 @@ class JdbcLocksAutoConfigurationTests {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl("jdbc:h2:mem:unknown-pool");
             pool.setMaximumPoolSize(1);
-            contextRunner.withBean(DataSource.class, () -> new CustomPool(pool)).run(app -> {
-                DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-                locks.run(SEAT, lease -> {});
+            contextRunner
+                    .withBean(DataSource.class, () -> new UnknownDataSource(() -> pool))
+                    .run(app -> {
+                        DistributedLockManager locks = app.getBean(DistributedLockManager.class);
+                        locks.run(SEAT, lease -> {});
 
-                try (Connection onlyConnection = pool.getConnection()) {
-                    assertThat(onlyConnection.isClosed()).isFalse();
-                    assertThatExceptionOfType(LockNotAcquiredException.class)
-                            .isThrownBy(() -> locks.acquire(SEAT, NO_WAIT.withWaitAtMost(Duration.ofMillis(500))))
-                            .withMessageContainingAll("The connection pool " + CustomPool.class.getName(), "exhausted")
-                            .withMessageNotContaining("check the store");
-                }
-                assertThat(output.getAll()).containsOnlyOnce("Locks cannot open dedicated connections");
-            });
+                        try (Connection onlyConnection = pool.getConnection()) {
+                            assertThat(onlyConnection.isClosed()).isFalse();
+                            assertThatExceptionOfType(LockNotAcquiredException.class)
+                                    .isThrownBy(
+                                            () -> locks.acquire(SEAT, NO_WAIT.withWaitAtMost(Duration.ofMillis(500))))
+                                    .withMessageContainingAll(
+                                            "The connection pool " + UnknownDataSource.class.getName(), "exhausted")
+                                    .withMessageNotContaining("check the store");
+                        }
+                        assertThat(output.getAll()).containsOnlyOnce("Locks cannot open dedicated connections");
+                    });
         }
     }
 
@@ -342,24 +346,5 @@ class JdbcLocksAutoConfigurationTests {
                                                 "coordination_lock",
                                                 "R__coordination_tables.sql",
                                                 "initialize-schema")));
-    }
-
-    private static final class CustomPool extends AbstractDataSource {
-
-        private final DataSource pool;
-
-        CustomPool(DataSource pool) {
-            this.pool = pool;
-        }
-
-        @Override
-        public Connection getConnection() throws SQLException {
-            return pool.getConnection();
-        }
-
-        @Override
-        public Connection getConnection(String username, String password) throws SQLException {
-            return getConnection();
-        }
     }
 }

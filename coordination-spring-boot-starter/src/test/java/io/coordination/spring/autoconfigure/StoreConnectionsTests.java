@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.jdbc.Postgres;
+import io.coordination.jdbc.UnknownDataSource;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.jdbc.internal.schema.TableSet;
@@ -45,7 +46,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -86,17 +86,7 @@ class StoreConnectionsTests {
 
     private DataSource route(Routing kind, Supplier<Boolean> isOther, DataSource main, DataSource other) {
         if (kind == Routing.UNKNOWN_KIND) {
-            return new AbstractDataSource() {
-                @Override
-                public Connection getConnection() throws SQLException {
-                    return (isOther.get() ? other : main).getConnection();
-                }
-
-                @Override
-                public Connection getConnection(String user, String password) throws SQLException {
-                    return getConnection();
-                }
-            };
+            return new UnknownDataSource(() -> isOther.get() ? other : main);
         }
         AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
             @Override

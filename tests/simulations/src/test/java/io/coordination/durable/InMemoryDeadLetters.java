@@ -26,9 +26,9 @@ final class InMemoryDeadLetters implements DeadLetterStore {
     }
 
     @Override
-    public boolean replaceDelivery(long position, StoredDeadLetter letter) {
+    public boolean replaceDelivery(LogEntry entry, StoredDeadLetter letter) {
         synchronized (tables) {
-            boolean existed = tables.listener(listenerOf(letter)).deliveries.remove(position) != null;
+            boolean existed = tables.deleteDelivery(listenerOf(letter), entry);
             if (existed) {
                 put(letter);
             }
@@ -85,8 +85,13 @@ final class InMemoryDeadLetters implements DeadLetterStore {
         Redelivery redelivery = new Redelivery(letter.id(), letter.listener(), node);
         tables.append(
                 letter.topic(),
-                keyOf(letter),
-                new LogEntry(0, letter.message(), letter.payload(), redelivery, Headers.of(letter.headers())));
+                new LogEntry(
+                        keyOf(letter),
+                        0,
+                        letter.message(),
+                        letter.payload(),
+                        redelivery,
+                        Headers.of(letter.headers())));
         return keyOf(letter);
     }
 

@@ -24,10 +24,9 @@ record InMemoryDeliveries(InMemoryTables tables) implements Deliveries {
     }
 
     @Override
-    public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling handling)
+    public boolean handle(ListenerName listener, LogEntry entry, Duration timeout, Inbox.Handling handling)
             throws Exception {
-        return tables.transactions.commitIf(
-                handling, () -> tables.listener(listener).deliveries.remove(position) != null);
+        return tables.transactions.commitIf(handling, () -> tables.deleteDelivery(listener, entry));
     }
 
     @Override

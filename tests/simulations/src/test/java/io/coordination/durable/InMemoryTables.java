@@ -28,7 +28,11 @@ final class InMemoryTables {
     record OutboxRow(Row row, long writtenAt, boolean isLogged) {}
 
     /** A message in the log. Its position is 0 until one is assigned. */
-    record LogRow(String key, long committedAt, LogEntry entry) {}
+    record LogRow(long committedAt, LogEntry entry) {
+        String key() {
+            return entry.key();
+        }
+    }
 
     static final class TopicRows {
         final Deque<LogRow> unsequenced = new ArrayDeque<>();
@@ -52,6 +56,8 @@ final class InMemoryTables {
     record CursorId(boolean isHead, String listener, String node) {
 
         static final CursorId HEAD = new CursorId(true, "", "");
+
+        static final CursorId START = new CursorId(false, "", "");
 
         static CursorId of(Cursor cursor) {
             return new CursorId(cursor.kind() == Kind.HEAD, cursor.listener(), cursor.node());
@@ -109,8 +115,16 @@ final class InMemoryTables {
     }
 
     /** Adds a message to the log, without assigning it a position. */
-    void append(String topic, String key, LogEntry entry) {
-        topic(topic).unsequenced.add(new LogRow(key, now(), entry));
+    void append(String topic, LogEntry entry) {
+        topic(topic).unsequenced.add(new LogRow(now(), entry));
+    }
+
+    /** Returns whether the message still had its position and its delivery. */
+    boolean deleteDelivery(ListenerName listener, LogEntry entry) {
+        LogRow row = topic(listener.topic()).log.get(entry.position());
+        return row != null
+                && row.key().equals(entry.key())
+                && listener(listener).deliveries.remove(entry.position()) != null;
     }
 
     Stream<LogRow> messages() {

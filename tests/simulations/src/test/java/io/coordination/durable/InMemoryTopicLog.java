@@ -47,7 +47,7 @@ final class InMemoryTopicLog implements TopicLog {
         Row row = new Row("message " + id.number(), owner, null, topic, payload, headers);
         tables.transactions.write(() -> {
             tables.outboxRows.put(row.key(), new OutboxRow(row, id.number(), true));
-            tables.append(topic, row.key(), new LogEntry(0, id, payload, null, headers));
+            tables.append(topic, new LogEntry(row.key(), 0, id, payload, null, headers));
         });
         Consumer<Boolean> onOutcome = isCommitted -> {
             if (isCommitted) {
@@ -94,7 +94,7 @@ final class InMemoryTopicLog implements TopicLog {
         if (mark == null || mark.number() < id.number()) {
             marks.put(Map.entry(topic, id.sender()), new HighWaterMark(id.number(), tables.now()));
             tables.createTopic(topic);
-            tables.append(topic, topic + " " + id, new LogEntry(0, id, payload, null, headers));
+            tables.append(topic, new LogEntry(topic + " " + id, 0, id, payload, null, headers));
         }
     }
 
@@ -111,9 +111,13 @@ final class InMemoryTopicLog implements TopicLog {
         if (row.id() == null) {
             tables.append(
                     row.topic(),
-                    row.key(),
                     new LogEntry(
-                            0, new MessageId(row.owner(), writtenAt), row.payload(), null, Headers.of(row.headers())));
+                            row.key(),
+                            0,
+                            new MessageId(row.owner(), writtenAt),
+                            row.payload(),
+                            null,
+                            Headers.of(row.headers())));
         } else {
             appendOnce(row.topic(), row.id(), row.payload(), Headers.of(row.headers()));
         }
@@ -135,12 +139,13 @@ final class InMemoryTopicLog implements TopicLog {
                         .position();
                 LogRow row = rows.unsequenced.remove();
                 LogEntry entry = new LogEntry(
+                        row.key(),
                         position,
                         row.entry().id(),
                         row.entry().payload(),
                         row.entry().redelivery(),
                         row.entry().headers());
-                rows.log.put(position, new LogRow(row.key(), row.committedAt(), entry));
+                rows.log.put(position, new LogRow(row.committedAt(), entry));
             }
             return count;
         }
@@ -170,9 +175,11 @@ final class InMemoryTopicLog implements TopicLog {
     }
 
     @Override
-    public int delete(String topic, long upTo, int maximum) {
+    public int deleteHandled(String topic, int maximum) {
         synchronized (tables) {
-            NavigableMap<Long, LogRow> handled = tables.topic(topic).log.headMap(upTo, true);
+            TopicRows rows = tables.topic(topic);
+            Cursor start = rows.cursors.get(CursorId.START);
+            NavigableMap<Long, LogRow> handled = rows.log.headMap(start == null ? 0 : start.position(), true);
             int count = 0;
             while (count < maximum && handled.pollFirstEntry() != null) {
                 count++;

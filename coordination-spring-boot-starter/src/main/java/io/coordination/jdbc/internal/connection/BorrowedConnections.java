@@ -26,7 +26,7 @@ public final class BorrowedConnections implements Connections {
     /** The time at which each thread started waiting for a connection. */
     private final Map<Thread, Long> waitingSince = new ConcurrentHashMap<>();
 
-    private BorrowedConnections(DataSource dataSource, SqlCall<Connection> source) {
+    BorrowedConnections(DataSource dataSource, SqlCall<Connection> source) {
         this.dataSource = dataSource;
         this.source = source;
     }
@@ -47,9 +47,21 @@ public final class BorrowedConnections implements Connections {
         return new BorrowedConnections(target, () -> worker.call(() -> connectNow(target)));
     }
 
-    /** Returns the same connections for an {@link ImpatientLookup}. */
-    BorrowedConnections impatient(Runnable onMismatch) {
-        return new BorrowedConnections(dataSource, new ImpatientLookup(dataSource, source, onMismatch));
+    /** Bypasses a new pool if its settings alone decide where it leads, because waiting callers may hold all its connections. */
+    @Override
+    public Connections confirmedSince(Origin former) {
+        return former.isCurrent(dataSource) || !KnownDataSources.isPlainHikariPool(dataSource)
+                ? this
+                : new BorrowedConnections(dataSource, this::openUnpooledIfPossible);
+    }
+
+    private Connection openUnpooledIfPossible() throws SQLException {
+        try {
+            return KnownDataSources.openWithSettings(dataSource, dialect -> null);
+        } catch (SQLException failure) {
+            log.debug("Could not bypass the application's pool", failure);
+            return open();
+        }
     }
 
     /** A lazy proxy would otherwise choose its database with the first statement. */

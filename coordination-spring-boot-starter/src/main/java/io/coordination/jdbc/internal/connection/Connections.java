@@ -21,6 +21,11 @@ public interface Connections {
     /** Returns a connection that the caller may keep, and must close. */
     Connection open() throws SQLException;
 
+    /**
+     * Returns connections that certainly lead where the data source leads now, even if its pool is no longer the given one. They may have to wait for that pool. The calling thread must have no tenant.
+     */
+    Connections confirmedSince(Origin former);
+
     /** Returns the data source of the application that decides where the connections lead. */
     DataSource dataSource();
 

@@ -74,15 +74,13 @@ public final class Database {
     }
 
     /** Whether the application has replaced that pool or its URL. Takes no connection. */
-    public boolean hasLeft(Origin origin) {
+    public boolean isReplaced(Origin origin) {
         return !origin.isCurrent(connections.dataSource());
     }
 
-    /** Returns this database for an {@link ImpatientLookup}. Own connections make that lookup themselves. */
-    public Database impatient(Runnable onMismatch) {
-        return connections instanceof BorrowedConnections borrowed
-                ? new Database(borrowed.impatient(onMismatch), timeout, explainer)
-                : this;
+    /** See {@link Connections#confirmedSince}. */
+    public Database confirmedSince(Origin former) {
+        return new Database(connections.confirmedSince(former), timeout, explainer);
     }
 
     /** Runs statements in auto-commit mode. */

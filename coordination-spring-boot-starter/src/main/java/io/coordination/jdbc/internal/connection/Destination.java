@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The database and the schema to which a connection leads. */
-record Destination(
+public record Destination(
         String url, @Nullable String catalog, @Nullable String schema) {
 
     static Destination of(Connection connection) throws SQLException {

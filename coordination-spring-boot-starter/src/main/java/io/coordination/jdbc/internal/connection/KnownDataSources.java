@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.PropertyAccessor;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -32,19 +34,30 @@ public final class KnownDataSources {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final int MAX_WRAPPER_DEPTH = 20;
+    private static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
 
     /** The settings readers, keyed by class name because all of these classes are optional dependencies. */
     private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
-            "com.zaxxer.hikari.HikariDataSource", pool -> HikariSettingsReader.of(pool),
-            "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::readTomcatSettings,
-            "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::readDbcpSettings,
-            "com.mchange.v2.c3p0.ComboPooledDataSource", KnownDataSources::readC3p0Settings,
-            "com.alibaba.druid.pool.DruidDataSource", KnownDataSources::readDruidSettings,
-            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource", KnownDataSources::readUnpooledSettings,
-            "org.postgresql.ds.PGSimpleDataSource", KnownDataSources::readUnpooledSettings,
-            "org.mariadb.jdbc.MariaDbDataSource", KnownDataSources::readUnpooledSettings,
-            "com.mysql.cj.jdbc.MysqlDataSource", KnownDataSources::readUnpooledSettings,
-            "org.h2.jdbcx.JdbcDataSource", KnownDataSources::readUnpooledSettings);
+            HIKARI,
+            pool -> HikariSettingsReader.of(pool),
+            "org.apache.tomcat.jdbc.pool.DataSource",
+            KnownDataSources::readTomcatSettings,
+            "org.apache.commons.dbcp2.BasicDataSource",
+            KnownDataSources::readDbcpSettings,
+            "com.mchange.v2.c3p0.ComboPooledDataSource",
+            KnownDataSources::readC3p0Settings,
+            "com.alibaba.druid.pool.DruidDataSource",
+            KnownDataSources::readDruidSettings,
+            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource",
+            KnownDataSources::readUnpooledSettings,
+            "org.postgresql.ds.PGSimpleDataSource",
+            KnownDataSources::readUnpooledSettings,
+            "org.mariadb.jdbc.MariaDbDataSource",
+            KnownDataSources::readUnpooledSettings,
+            "com.mysql.cj.jdbc.MysqlDataSource",
+            KnownDataSources::readUnpooledSettings,
+            "org.h2.jdbcx.JdbcDataSource",
+            KnownDataSources::readUnpooledSettings);
 
     private static final SingletonSupplier<List<Class<?>>> PRESENT_TYPES =
             SingletonSupplier.of(() -> READERS.keySet().stream()
@@ -108,6 +121,24 @@ public final class KnownDataSources {
             log.debug("Could not find the pool behind a data source", failure);
         }
         return null;
+    }
+
+    /** Whether the data source is a HikariCP pool, behind nothing that could choose another database or schema than its settings name. */
+    static boolean isPlainHikariPool(@Nullable DataSource dataSource) {
+        if (dataSource == null) {
+            return false;
+        }
+        boolean onlyDelegates = dataSource instanceof Advised proxy
+                ? proxy.getAdvisorCount() == 0 || proxy instanceof ScopedObject
+                : dataSource.getClass() == LazyConnectionDataSourceProxy.class;
+        try {
+            return onlyDelegates
+                    ? isPlainHikariPool(unwrap(dataSource))
+                    : dataSource.getClass().getName().equals(HIKARI);
+        } catch (Exception failure) {
+            log.debug("Could not find the pool behind a data source", failure);
+            return false;
+        }
     }
 
     /** Returns null if the data source is of an unknown kind or does not expose its settings. */

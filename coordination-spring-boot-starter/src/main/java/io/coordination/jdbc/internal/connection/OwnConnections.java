@@ -51,11 +51,11 @@ public final class OwnConnections implements Connections, AutoCloseable {
             Destination destination,
             @Nullable ConnectionPool pool,
             boolean isVerified,
-            int doubts,
+            int mismatches,
             long checkedAt) {
-        boolean isCurrent(Origin present, int presentDoubts) {
+        boolean isCurrent(Origin present, int presentMismatches) {
             return origin.equals(present)
-                    && doubts == presentDoubts
+                    && mismatches == presentMismatches
                     && (pool != null || System.nanoTime() - checkedAt < CHECK_INTERVAL);
         }
     }
@@ -86,8 +86,9 @@ public final class OwnConnections implements Connections, AutoCloseable {
     private final AtomicReference<@Nullable Route> route = new AtomicReference<>();
 
     /** How often a connection has led elsewhere. A route is checked again if this has risen since its check began. */
-    private final AtomicInteger doubts = new AtomicInteger();
+    private final AtomicInteger mismatches = new AtomicInteger();
 
+    private volatile @Nullable ReplacedPoolCheck replacedPoolCheck;
     private volatile boolean isSwitching;
     private volatile boolean isClosed;
 
@@ -148,7 +149,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
         }
         return requireNoSwitchSince(used, borrowed.execute(purpose, timeout, connection -> {
             if (!used.destination().isDatabaseOf(connection)) {
-                throw doubt();
+                throw recordMismatch();
             }
             return work.execute(connection);
         }));
@@ -163,8 +164,8 @@ public final class OwnConnections implements Connections, AutoCloseable {
         return result;
     }
 
-    private SQLException doubt() {
-        doubts.incrementAndGet();
+    private SQLException recordMismatch() {
+        mismatches.incrementAndGet();
         return new OtherDestinationException();
     }
 
@@ -175,6 +176,15 @@ public final class OwnConnections implements Connections, AutoCloseable {
         Connection connection = used.pool() == null ? borrowed.open() : openVerified(used.destination());
         keptConnections.add(connection);
         return connection;
+    }
+
+    @Override
+    public Connections confirmedSince(Origin former) {
+        Route known = route.get();
+        ReplacedPoolCheck check = replacedPoolCheck;
+        return known != null && known.origin().isCurrent(dataSource) && (check == null || check.isConfirmed())
+                ? this
+                : borrowed.confirmedSince(former);
     }
 
     @Override
@@ -194,7 +204,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
 
     private Route currentRoute() throws SQLException {
         Route known = route.get();
-        return known != null && !isSwitching && known.isCurrent(Origin.of(dataSource), doubts.get())
+        return known != null && !isSwitching && known.isCurrent(Origin.of(dataSource), mismatches.get())
                 ? known
                 : worker.call(this::checkIfDue);
     }
@@ -205,28 +215,30 @@ public final class OwnConnections implements Connections, AutoCloseable {
         try {
             Origin origin = Origin.of(dataSource);
             Route known = route.get();
-            int seenDoubts = doubts.get();
-            if (known != null && known.isCurrent(origin, seenDoubts)) {
+            int seenMismatches = mismatches.get();
+            if (known != null && known.isCurrent(origin, seenMismatches)) {
                 return known;
             }
-            boolean wasVerified = known != null && known.isVerified() && known.doubts() == seenDoubts;
+            boolean wasVerified = known != null && known.isVerified() && known.mismatches() == seenMismatches;
             if (known != null
                     && wasVerified
                     && known.origin().equals(origin)
-                    && tryUse(origin, seenDoubts, known.destination(), true) == null) {
+                    && tryUse(origin, seenMismatches, known.destination(), true) == null) {
                 // The pool may be exhausted, and is not needed while it is the same
                 return Objects.requireNonNull(route.get());
             }
             record Pooled(Destination destination, boolean hasTable) {}
 
-            Connections lookup = wasVerified ? borrowed.impatient(doubts::incrementAndGet) : borrowed;
+            ReplacedPoolCheck check = wasVerified ? new ReplacedPoolCheck(borrowed, mismatches::incrementAndGet) : null;
+            replacedPoolCheck = check;
+            Connections lookup = check == null ? borrowed : new BorrowedConnections(dataSource, check);
             Pooled pooled = lookup.execute(
                     Purpose.OTHER,
                     CHECK_TIMEOUT,
                     connection -> new Pooled(Destination.of(connection), hasTable(connection)));
-            String problem = tryUse(origin, seenDoubts, pooled.destination(), pooled.hasTable());
+            String problem = tryUse(origin, seenMismatches, pooled.destination(), pooled.hasTable());
             if (problem != null) {
-                install(new Route(origin, pooled.destination(), null, false, seenDoubts, System.nanoTime()));
+                install(new Route(origin, pooled.destination(), null, false, seenMismatches, System.nanoTime()));
                 warnOnce(problem);
             }
             return Objects.requireNonNull(route.get());
@@ -243,12 +255,12 @@ public final class OwnConnections implements Connections, AutoCloseable {
         worker.call(() -> {
             // A check that holds the lock may be waiting for the pool
             Route known = route.get();
-            return known == null && tryUse(Origin.of(dataSource), doubts.get(), expected, true) == null;
+            return known == null && tryUse(Origin.of(dataSource), mismatches.get(), expected, true) == null;
         });
     }
 
     /** Switches to own connections if one leads to the destination. Otherwise, returns the reason why not. */
-    private @Nullable String tryUse(Origin origin, int seenDoubts, Destination expected, boolean needsTable) {
+    private @Nullable String tryUse(Origin origin, int seenMismatches, Destination expected, boolean needsTable) {
         Connection connection = null;
         try {
             connection = openWithSettings();
@@ -259,7 +271,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
             ConnectionPool pool = new ConnectionPool(() -> openVerified(expected), IDLE_TIMEOUT);
             pool.add(connection);
             connection = null;
-            install(new Route(origin, expected, pool, true, seenDoubts, System.nanoTime()));
+            install(new Route(origin, expected, pool, true, seenMismatches, System.nanoTime()));
             return null;
         } catch (SQLException failure) {
             return String.valueOf(failure.getMessage());
@@ -295,7 +307,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
         try {
             if (refused.equals(route.get())) {
                 install(new Route(
-                        refused.origin(), refused.destination(), null, true, refused.doubts(), System.nanoTime()));
+                        refused.origin(), refused.destination(), null, true, refused.mismatches(), System.nanoTime()));
             }
         } finally {
             checkLock.unlock();
@@ -313,7 +325,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
         Connection connection = worker.call(this::openWithSettings);
         try {
             if (!Destination.of(connection).equals(expected)) {
-                throw doubt();
+                throw recordMismatch();
             }
             return connection;
         } catch (SQLException | RuntimeException failure) {

@@ -40,6 +40,11 @@ public final class Session extends JdbcTemplate {
         return ask(Destination::urlOf);
     }
 
+    /** May cost a round trip. */
+    public Destination destination() {
+        return ask(Destination::of);
+    }
+
     /** Unlike {@link #url}, it depends on the parameters, which may select a schema. */
     public int urlHash() {
         return ask(open -> Objects.hashCode(open.getMetaData().getURL()));

@@ -122,8 +122,7 @@ public final class HighWaterMarks {
      * own.
      */
     public @Nullable HighWaterMarkUpdate raiseInSharedSchema(List<String> key, long number, String errorPrefix) {
-        return raise(
-                jdbc -> location.isReachedBy(jdbc) ? location.qualify(table()) : table(), key, number, errorPrefix);
+        return raise(jdbc -> location.findPrefix(jdbc).orElse("") + table(), key, number, errorPrefix);
     }
 
     /**

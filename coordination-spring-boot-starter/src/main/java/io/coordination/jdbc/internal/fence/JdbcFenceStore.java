@@ -94,6 +94,7 @@ public final class JdbcFenceStore implements FenceStore {
                     table.name(),
                     dialect -> null,
                     reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
+            connections.onSwitch(setup::forget);
             home = new Home(
                     connections,
                     new Database(connections, TIMEOUT, tables),
@@ -245,7 +246,7 @@ public final class JdbcFenceStore implements FenceStore {
             return false;
         }
         return current.origin().isKnown()
-                ? known.outside().hasLeft(current.origin())
+                ? known.outside().isReplaced(current.origin())
                 : known.statements()
                         .runInside(jdbc -> current.urlHash() != jdbc.urlHash()
                                 && !reachesTable.containsKey(DriverTransactionStatus.unwrap(jdbc.connection())));

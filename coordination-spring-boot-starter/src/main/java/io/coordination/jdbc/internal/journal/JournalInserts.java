@@ -121,13 +121,15 @@ public record JournalInserts(JournalTables tables) {
 
     /** Inserts the end record in the given transaction. Returns false if the step already has one. */
     boolean insertEndInTransaction(Session transaction, End end) {
-        return transaction.dialect().insertIfAbsent(transaction, buildEndInsert(end)) == 1;
+        return transaction.dialect().insertIfAbsent(transaction, buildEndInsert(transaction, end)) == 1;
     }
 
     /** Returns an insert for a caller's connection, which fails if the step already has an end record. */
-    Sql buildEndInsert(End end) {
+    Sql buildEndInsert(Session caller, End end) {
         return new Sql(
-                "insert into " + tables.location.qualify(endTable()) + " values (?, ?, ?, ?)",
+                "insert into "
+                        + tables.location.requirePrefix(caller, "A durable operation cannot record its success: ")
+                        + endTable() + " values (?, ?, ?, ?)",
                 JournalRows.endValues(end).toArray());
     }
 

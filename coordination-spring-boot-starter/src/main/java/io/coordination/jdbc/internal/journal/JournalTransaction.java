@@ -4,6 +4,7 @@ import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.PoolState;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
@@ -74,7 +75,8 @@ public final class JournalTransaction implements Journal.Transaction {
     @Override
     public boolean endWithCommit(End end, Consumer<Commit> onSent) {
         transaction.watch();
-        return statements.sendWithCommit(inserts.buildEndInsert(end), CallersTransaction.Planning.CACHED, commit -> {
+        Sql insert = statements.runInside(jdbc -> inserts.buildEndInsert(jdbc, end));
+        return statements.sendWithCommit(insert, CallersTransaction.Planning.CACHED, commit -> {
             Commit result = Commit.UNANSWERED;
             try {
                 commit.run();

@@ -2,17 +2,21 @@ package io.coordination.jdbc.internal.schema;
 
 import io.coordination.jdbc.internal.connection.CachedRead;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Destination;
 import io.coordination.jdbc.internal.connection.Origin;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.TransientDataAccessResourceException;
 
 /**
  * The database and the schema in which the starter's own threads find the tables of a feature. A caller's connection
@@ -25,16 +29,17 @@ public final class TableLocation {
     private record Place(
             Origin origin,
             Dialect dialect,
-            String url,
+            Destination destination,
             int urlHash,
             @Nullable String server,
-            String catalog,
             String schemaPrefix) {}
 
     private record Check(Place place, boolean isReached, long at) {}
 
     /** A connection that was rejected may have got its privileges since. */
     private static final long RECHECK_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final Duration MAX_WAIT_FOR_POOL = Duration.ofSeconds(2);
 
     private final Database database;
     private final String table;
@@ -43,10 +48,6 @@ public final class TableLocation {
 
     /** By physical connection, which never changes its server, but may share its URL with other tenants. */
     private final Map<Connection, Check> checks = Collections.synchronizedMap(new WeakHashMap<>());
-
-    /** The physical connections with another URL that are no sign of a switch. */
-    private final Set<Connection> ofTenants =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     /** @param table one of the feature's tables, which share a schema */
     public TableLocation(Database database, String table) {
@@ -58,8 +59,8 @@ public final class TableLocation {
     private Place readPlace() {
         Origin origin = database.origin();
         Place former = place.getIfKnown();
-        boolean isReplaced = former != null && !former.origin().equals(origin);
-        return (isReplaced ? database.impatient(place::forget) : database).call(jdbc -> readPlace(jdbc, origin));
+        return (former == null ? database : database.confirmedSince(former.origin()))
+                .call(jdbc -> readPlace(jdbc, origin));
     }
 
     private Place readPlace(Session jdbc, Origin origin) {
@@ -69,70 +70,99 @@ public final class TableLocation {
         return new Place(
                 origin,
                 dialect,
-                jdbc.url(),
+                jdbc.destination(),
                 jdbc.urlHash(),
                 serverOf(jdbc, dialect),
-                jdbc.catalogName(),
                 qualified.substring(0, qualified.length() - table.length()));
     }
 
     /** Finds the tables ahead of the first caller, who may hold the last connection of the pool. */
     public void prepare() {
-        place();
+        place.get();
     }
 
-    /** On the same server, a connection of a new pool still reaches the former tables, which nobody reads. */
-    private Place place() {
-        return place.getUnless(known -> database.hasLeft(known.origin()));
-    }
-
-    /** Behind a data source of an unknown kind, only a new connection with another URL shows that the pool may have been replaced. */
-    public void noticeSwitch(Session caller) {
-        Place known = place();
-        if (!known.origin().isKnown() && known.urlHash() != caller.urlHash()) {
-            Connection physical = DriverTransactionStatus.unwrap(caller.connection());
-            if (!ofTenants.contains(physical) && place.refresh().urlHash() != caller.urlHash()) {
-                ofTenants.add(physical);
-            }
-        }
-    }
-
-    /** Returns the name under which any connection to the database finds one of the tables. */
-    public String qualify(String name) {
-        return place().schemaPrefix() + name;
-    }
-
-    /** Whether a caller's connection reaches the tables. Leaves its transaction intact, and usually sends nothing. */
+    /** Whether {@link #findPrefix} finds the tables. */
     public boolean isReachedBy(Session caller) {
-        noticeSwitch(caller);
-        Connection physical = DriverTransactionStatus.unwrap(caller.connection());
-        Place known = place.get();
-        Check check = checks.get(physical);
-        if (check == null
-                || !check.place().equals(known)
-                || (!check.isReached() && System.nanoTime() - check.at() > RECHECK_AFTER_NANOS)) {
-            boolean isReached = reaches(caller, known);
-            if (!isReached) {
-                // The second look reports a missing table, and notices a restarted server
-                known = place.refresh();
-                isReached = reaches(caller, known);
-            }
-            check = new Check(known, isReached, System.nanoTime());
-            checks.put(physical, check);
+        return findPrefix(caller).isPresent();
+    }
+
+    /** Like {@link #findPrefix}, but throws an exception whose message starts with the given text. */
+    public String requirePrefix(Session caller, String errorStart) {
+        return findPrefix(caller).orElseThrow(() -> new IllegalStateException(errorStart + describeUnreached()));
+    }
+
+    /**
+     * Returns the text that a statement on a caller's connection puts before the name of a table, or empty if that connection does not reach the tables. Leaves its transaction intact, and usually sends nothing.
+     */
+    public Optional<String> findPrefix(Session caller) {
+        // On the same server, a connection of a new pool still reaches the former tables, which nobody reads
+        Place known = place.getUnless(former -> database.isReplaced(former.origin()), MAX_WAIT_FOR_POOL);
+        if (known == null) {
+            return Optional.of(requireFormerDestination(caller).schemaPrefix());
         }
-        return check.isReached();
+        Check check = check(caller, known);
+        return check.isReached() ? Optional.of(check.place().schemaPrefix()) : Optional.empty();
+    }
+
+    /**
+     * The lookup needs a connection of the new pool, and the callers that wait for it may hold all of them. A caller that leads elsewhere than before may have a tenant, or show a switch. Refusing it frees its connection.
+     */
+    private Place requireFormerDestination(Session caller) {
+        Place former = place.get();
+        if (!former.destination().equals(caller.destination())) {
+            throw new TransientDataAccessResourceException(
+                    "The connection pool was replaced, and has had no free connection yet with which to find the table "
+                            + table + ". Try again.");
+        }
+        return former;
+    }
+
+    private Check check(Session caller, Place cached) {
+        Connection physical = DriverTransactionStatus.unwrap(caller.connection());
+        Check last = checks.get(physical);
+        if (last != null
+                && last.place().equals(cached)
+                && (last.isReached() || System.nanoTime() - last.at() < RECHECK_AFTER_NANOS)) {
+            return last;
+        }
+        Place known = cached.origin().isKnown() ? cached : lookForSwitch(caller, cached);
+        boolean isReached = reaches(caller, known);
+        if (!isReached) {
+            // The second look reports a missing table, and notices a restarted server
+            known = place.refresh();
+            isReached = reaches(caller, known);
+        }
+
+        Check check = new Check(known, isReached, System.nanoTime());
+        checks.put(physical, check);
+        return check;
+    }
+
+    /** Behind a data source of an unknown kind, only a new connection that leads elsewhere shows a switch. */
+    private Place lookForSwitch(Session caller, Place cached) {
+        if (cached.urlHash() != caller.urlHash()) {
+            return place.refresh();
+        }
+        // Another schema under the same URL is usually that of a tenant, who may hold the last connection of the pool
+        return cached.destination().equals(caller.destination())
+                ? cached
+                : Objects.requireNonNullElse(place.getUnless(former -> true, MAX_WAIT_FOR_POOL), cached);
     }
 
     private boolean reaches(Session caller, Place own) {
         return caller.dialect().equals(own.dialect())
                 && isSameServer(caller, own)
                 && (!own.dialect().isSupported()
-                        || own.dialect().reachesTable(caller, own.schemaPrefix() + table, own.catalog()));
+                        || own.dialect()
+                                .reachesTable(
+                                        caller,
+                                        own.schemaPrefix() + table,
+                                        String.valueOf(own.destination().catalog())));
     }
 
     /** One URL may lead to several servers of a cluster, and one server may have several URLs. */
     private static boolean isSameServer(Session caller, Place own) {
-        return own.url().equals(caller.url())
+        return own.destination().url().equals(caller.url())
                 || (own.server() != null && own.server().equals(serverOf(caller, own.dialect())));
     }
 

@@ -24,16 +24,16 @@ final class CommitTimestamps implements TransactionSynchronization {
     private final List<String> unstampedKeys = new ArrayList<>();
     private final Map<String, Runnable> callbacksByTopic = new HashMap<>();
 
-    private CommitTimestamps(DurableTables tables, CallersTransaction statements, ThreadTransaction transaction) {
-        this.log = tables.location.qualify(tables.log);
+    private CommitTimestamps(String log, CallersTransaction statements, ThreadTransaction transaction) {
+        this.log = log;
         this.statements = statements;
         this.transaction = transaction;
     }
 
-    /** Returns the timestamps of the calling thread's transaction, which must be open. */
-    static CommitTimestamps of(DurableTables tables, CallersTransaction statements) {
-        return statements.require().attribute(tables, transaction -> {
-            CommitTimestamps created = new CommitTimestamps(tables, statements, transaction);
+    /** Returns the timestamps of the calling thread's transaction, which must be open, for the log that has this name on its connection. */
+    static CommitTimestamps of(String log, CallersTransaction statements) {
+        return statements.require().attribute(List.of(CommitTimestamps.class, log), transaction -> {
+            CommitTimestamps created = new CommitTimestamps(log, statements, transaction);
             transaction.register(created);
             return created;
         });

@@ -216,9 +216,9 @@ public final class DurableTables {
      *
      * @param table the name of the log on the statement's connection
      */
-    Sql appendSql(Dialect dialect, String table, String id, String topic, LogEntry entry) {
+    Sql appendSql(Dialect dialect, String table, String topic, LogEntry entry) {
         Redelivery redelivery = entry.redelivery();
-        Sql values = new Sql("?, ?, 0, ", id, topicId(topic))
+        Sql values = new Sql("?, ?, 0, ", entry.key(), topicId(topic))
                 .add(dialect.statementTime())
                 .add(
                         ", ?, ?, ?",
@@ -232,6 +232,22 @@ public final class DurableTables {
                         LOG_COLUMNS + ", listener, node",
                         values.add(", ?, ?", redelivery.listener(), redelivery.node()),
                         entry.headers());
+    }
+
+    /**
+     * Returns a statement that deletes the delivery of a message. After a failover or a switch, its position may belong to another message. The log is read by id, because InnoDB would otherwise lock the gap in which new positions are assigned.
+     *
+     * @param prefix the schema of the tables and a dot, if the statement's connection needs it
+     */
+    Sql deleteDeliverySql(String prefix, ListenerName listener, LogEntry entry) {
+        return new Sql(
+                "delete from " + prefix + delivery
+                        + " where listener_id = ? and log_position = ? and ? = (select l.log_position from " + prefix
+                        + log + " l where l.id = ?)",
+                id(listener, ""),
+                entry.position(),
+                entry.position(),
+                entry.key());
     }
 
     /** Returns a statement that deletes rows by id. */
@@ -251,6 +267,7 @@ public final class DurableTables {
     static LogEntry mapLogEntry(ResultSet row, int index) throws SQLException {
         String listener = row.getString(6);
         return new LogEntry(
+                row.getString(5),
                 row.getLong(1),
                 new MessageId(ProcessId.parse(row.getString(2)), row.getLong(3)),
                 OutboxWriter.decode(row.getString(4)),

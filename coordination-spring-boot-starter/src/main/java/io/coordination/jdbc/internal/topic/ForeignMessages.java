@@ -71,8 +71,7 @@ final class ForeignMessages {
                             DurableTables::mapString);
                     if (readMark(statements, topic, id.sender().toString()) < id.number()
                             && keys.stream().noneMatch(outbox.keys::isLogged)) {
-                        statements.execute(tables.appendSql(
-                                statements.dialect, tables.log, tables.id(topic, id.toString()), topic, entry));
+                        statements.execute(tables.appendSql(statements.dialect, tables.log, topic, entry));
                         storeMark(statements, "SENDER", topic, id.sender().toString(), id.number());
                     }
                     return true;

@@ -55,9 +55,8 @@ public final class JdbcDeadLetters implements DeadLetterStore {
     }
 
     @Override
-    public boolean replaceDelivery(long position, StoredDeadLetter letter) {
-        Sql delete = JdbcDeliveries.delete(
-                tables.delivery, tables.id(new ListenerName(letter.topic(), letter.listener()), ""), position);
+    public boolean replaceDelivery(LogEntry entry, StoredDeadLetter letter) {
+        Sql delete = tables.deleteDeliverySql("", new ListenerName(letter.topic(), letter.listener()), entry);
         return deleteAndThen(delete, statements -> insert(statements, letter));
     }
 
@@ -169,9 +168,9 @@ public final class JdbcDeadLetters implements DeadLetterStore {
         statements.execute(tables.appendSql(
                 statements.dialect,
                 tables.log,
-                DurableTables.REDELIVERY_PREFIX + letter.id(),
                 letter.topic(),
                 new LogEntry(
+                        DurableTables.REDELIVERY_PREFIX + letter.id(),
                         0,
                         letter.message(),
                         letter.payload(),

@@ -5,6 +5,7 @@ import io.coordination.causal.Inbox;
 import io.coordination.durable.Deliveries;
 import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.ListenerName;
+import io.coordination.durable.LogEntry;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.sql.Sql;
@@ -54,7 +55,7 @@ public final class JdbcDeliveries implements Deliveries {
 
     /** Deletes the delivery last, so that an instance that is paused in its listener does not block other instances. */
     @Override
-    public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
+    public boolean handle(ListenerName listener, LogEntry entry, Duration timeout, Inbox.Handling call)
             throws Exception {
         tables.location.prepare();
         try {
@@ -67,9 +68,7 @@ public final class JdbcDeliveries implements Deliveries {
                                 requireTransaction(listener).watch();
                                 transaction.setTimeoutUntilCompletion(timeout.plus(COMMIT_ALLOWANCE));
                                 callListener.run();
-                                requireReached(listener);
-                                Sql delete = delete(
-                                        tables.location.qualify(tables.delivery), tables.id(listener, ""), position);
+                                Sql delete = tables.deleteDeliverySql(requirePrefix(listener), listener, entry);
                                 boolean isOurs = transaction.requireWithCommit(
                                                 delete,
                                                 CallersTransaction.Planning.EACH_TIME,
@@ -93,11 +92,9 @@ public final class JdbcDeliveries implements Deliveries {
     }
 
     /** In another database, the delivery would seem to be handled by another instance, and return forever. */
-    private void requireReached(ListenerName listener) {
-        if (!transaction.runInside(tables.location::isReachedBy)) {
-            throw new IllegalStateException("The transaction of the listener \"" + listener.name()
-                    + "\" cannot record its message: " + tables.location.describeUnreached());
-        }
+    private String requirePrefix(ListenerName listener) {
+        return transaction.runInside(jdbc -> tables.location.requirePrefix(
+                jdbc, "The transaction of the listener \"" + listener.name() + "\" cannot record its message: "));
     }
 
     private ThreadTransaction requireTransaction(ListenerName listener) {
@@ -109,10 +106,6 @@ public final class JdbcDeliveries implements Deliveries {
                     + " Make the transaction manager of that data source the primary one.");
         }
         return open;
-    }
-
-    static Sql delete(String table, String listenerId, long position) {
-        return new Sql("delete from " + table + " where listener_id = ? and log_position = ?", listenerId, position);
     }
 
     @Override

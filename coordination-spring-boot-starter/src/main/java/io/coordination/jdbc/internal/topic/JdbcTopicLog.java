@@ -48,8 +48,8 @@ public final class JdbcTopicLog implements TopicLog {
         long number = outbox.nextTimestamp();
         Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload, headers);
         MessageId id = new MessageId(owner, number);
-        LogEntry entry = new LogEntry(0, id, payload, null, headers);
-        outbox.translateErrors(() -> {
+        LogEntry entry = new LogEntry(row.key(), 0, id, payload, null, headers);
+        String log = outbox.translateErrors(() -> {
             // Before the caller's connection is taken, because these lookups may need another one
             outbox.prepareInsert();
             tables.location.prepare();
@@ -57,32 +57,31 @@ public final class JdbcTopicLog implements TopicLog {
             return inTransaction
                     ? outbox.transaction.runInside(jdbc -> {
                         Statements statements = new Statements(jdbc);
-                        boolean written = prepareWrite(jdbc, row, entry).apply(statements);
+                        String written = prepareWrite(jdbc, row, entry).apply(statements);
                         statements.send();
                         return written;
                     })
                     : outbox.transaction.runOutside(jdbc -> Statements.runInTransaction(
                             jdbc, dialect -> List.of("begin"), prepareWrite(jdbc, row, entry)));
         });
-
         if (inTransaction) {
-            CommitTimestamps.of(tables, outbox.transaction).add(row.key(), topic, onCommit);
+            CommitTimestamps.of(log, outbox.transaction).add(row.key(), topic, onCommit);
         } else {
             onCommit.run();
         }
+
         return new AddedMessage(row, id);
     }
 
-    private Function<Statements, Boolean> prepareWrite(Session caller, Outbox.Row row, LogEntry entry) {
-        outbox.requireReached(caller, row.topic());
-        tables.location.noticeSwitch(caller);
-        Sql insert = outbox.insertStatement(row, entry.id().number());
-        String log = tables.location.qualify(tables.log);
+    /** Returns the inserts of a message. They yield the name of the log on the caller's connection. */
+    private Function<Statements, String> prepareWrite(Session caller, Outbox.Row row, LogEntry entry) {
+        Sql insert = outbox.insertStatement(caller, row, entry.id().number());
+        String log = tables.location.requirePrefix(caller, OutboxWriter.describeRefusal(row.topic())) + tables.log;
         return statements -> {
-            Sql append = tables.appendSql(statements.dialect, log, row.key(), row.topic(), entry);
+            Sql append = tables.appendSql(statements.dialect, log, row.topic(), entry);
             statements.execute(insert);
             statements.execute(append);
-            return true;
+            return log;
         };
     }
 
@@ -98,7 +97,8 @@ public final class JdbcTopicLog implements TopicLog {
 
     @Override
     public boolean accept(String topic, ProcessId sender, MessageId id, Body payload, Headers headers) {
-        return foreignMessages.accept(topic, sender, new LogEntry(0, id, payload, null, headers));
+        return foreignMessages.accept(
+                topic, sender, new LogEntry(tables.id(topic, id.toString()), 0, id, payload, null, headers));
     }
 
     @Override
@@ -191,12 +191,14 @@ public final class JdbcTopicLog implements TopicLog {
 
     /** Deletes by id: on MariaDB and MySQL, a range delete would wait for an adjacent uncommitted row. */
     @Override
-    public int delete(String topic, long upTo, int maximum) {
+    public int deleteHandled(String topic, int maximum) {
         Function<Dialect, Sql> selectIds = dialect -> new Sql(
-                "select id from " + tables.log + " where topic_id = ? and log_position > 0 and log_position <= ?"
-                        + " order by topic_id, log_position" + dialect.limit("?"),
+                "select id from " + tables.log
+                        + " where topic_id = ? and log_position > 0 and log_position <= (select c.log_position from "
+                        + tables.cursor + " c where c.id = ?)" + " order by topic_id, log_position"
+                        + dialect.limit("?"),
                 tables.topicId(topic),
-                upTo,
+                tables.startId(topic),
                 maximum);
         return tables.inTransaction(Commit.MAY_BE_LOST, statements -> {
             List<String> ids = statements.queryNow(selectIds.apply(statements.dialect), DurableTables::mapString);

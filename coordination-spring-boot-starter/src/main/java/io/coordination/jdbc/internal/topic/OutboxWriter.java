@@ -50,14 +50,6 @@ public final class OutboxWriter {
         this.location = new TableLocation(database, table.name());
     }
 
-    /** Throws an exception unless the caller's connection reaches the table that the instances read. */
-    public void requireReached(Session caller, String topic) {
-        if (!location.isReachedBy(caller)) {
-            throw new IllegalStateException("A message to the topic \"" + topic
-                    + "\" cannot be written into the outbox: " + location.describeUnreached());
-        }
-    }
-
     /**
      * Returns whether the calling thread has a transaction, and throws an exception if that transaction cannot write to
      * the outbox.
@@ -84,10 +76,10 @@ public final class OutboxWriter {
         headers.exists();
     }
 
-    /** Returns the insert for a caller's connection that {@link #requireReached} has accepted. */
-    public Sql insertStatement(Row row, long writtenAt) {
+    /** Throws an exception unless the caller's connection reaches the table that the instances read. */
+    public Sql insertStatement(Session caller, Row row, long writtenAt) {
         return headers.insert(
-                location.qualify(table.name()),
+                location.requirePrefix(caller, describeRefusal(row.topic())) + table.name(),
                 "id, application, owner, written_at, topic, payload",
                 new Sql(
                         "?, ?, ?, ?, ?, ?",
@@ -117,9 +109,13 @@ public final class OutboxWriter {
         });
     }
 
+    static String describeRefusal(String topic) {
+        return "A message to the topic \"" + topic + "\" cannot be written into the outbox: ";
+    }
+
     private static IllegalStateException notWritableError(String topic, String reason) {
-        return new IllegalStateException("A message to the topic \"" + topic + "\" cannot be written into the outbox: "
-                + reason + ". Publish it in a read-write transaction on the outbox's data source, or outside any"
+        return new IllegalStateException(describeRefusal(topic) + reason
+                + ". Publish it in a read-write transaction on the outbox's data source, or outside any"
                 + " transaction.");
     }
 

@@ -2,7 +2,6 @@ package io.coordination.test.internal.contract;
 
 import static io.coordination.test.internal.contract.SalesTopic.INVOICES;
 import static io.coordination.test.internal.contract.SalesTopic.SHIPPING;
-import static io.coordination.test.internal.contract.SalesTopic.TOPIC;
 import static io.coordination.test.internal.contract.SalesTopic.WEB;
 import static io.coordination.test.internal.contract.SalesTopic.body;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +14,7 @@ import io.coordination.durable.LogEntry;
 import io.coordination.durable.LogEntry.Redelivery;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.durable.TopicLog;
+import io.coordination.work.internal.Headers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -115,11 +115,15 @@ public abstract class DeadLetterStoreContract {
     }
 
     @Test
-    void deliveryIsReplacedOnlyOnce() {
+    void deliveryIsReplacedOnlyOnceAndOnlyForItsMessage() {
         sales.assign(SHIPPING, sales.key(SHIPPING, "key", 0), 1L, 2L);
 
-        assertThat(deadLetters.replaceDelivery(1, letter)).isTrue();
-        assertThat(deadLetters.replaceDelivery(1, letter("a", SHIPPING, 1))).isFalse();
+        LogEntry first = sales.entryAt(1);
+
+        assertThat(deadLetters.replaceDelivery(SalesTopic.otherMessageAt(first), letter("c", SHIPPING, 1)))
+                .isFalse();
+        assertThat(deadLetters.replaceDelivery(first, letter)).isTrue();
+        assertThat(deadLetters.replaceDelivery(first, letter("a", SHIPPING, 1))).isFalse();
 
         assertThat(deadLetters.find(ALL, 9)).containsExactly(letter);
         assertThat(sales.countDeliveries(SHIPPING)).isOne();
@@ -132,11 +136,11 @@ public abstract class DeadLetterStoreContract {
         String key = Objects.requireNonNull(deadLetters.copyToLog(letter, "a"));
 
         assertThat(deadLetters.copyToLog(letter, "b")).isNull();
-        assertThat(sales.entries()).containsExactly(redelivery("a"));
+        assertThat(sales.entries()).containsExactly(redelivery(key, "a"));
         assertThat(log.findPositions(List.of(key))).containsValue(1L);
         assertThat(deadLetters.find(ALL, 9)).isEmpty();
         assertThat(deadLetters.counts()).isEmpty();
-        assertThat(log.delete(TOPIC, 1, 9)).isOne();
+        assertThat(sales.deleteUpTo(1, 9)).isOne();
         assertThat(deadLetters.find(ALL, 9)).containsExactly(letter);
     }
 
@@ -149,13 +153,19 @@ public abstract class DeadLetterStoreContract {
                 .flatMap(Optional::stream)
                 .toList();
 
-        assertThat(sales.entries()).containsExactly(redelivery(""));
         assertThat(keys).hasSize(1);
+        assertThat(sales.entries()).containsExactly(redelivery(keys.get(0), ""));
         assertThat(log.findPositions(keys)).containsValue(1L);
         assertThat(deadLetters.delete(letter.id())).isFalse();
     }
 
-    private LogEntry redelivery(String node) {
-        return new LogEntry(1, letter.message(), letter.payload(), new Redelivery(letter.id(), SHIPPING.name(), node));
+    private LogEntry redelivery(String key, String node) {
+        return new LogEntry(
+                key,
+                1,
+                letter.message(),
+                letter.payload(),
+                new Redelivery(letter.id(), SHIPPING.name(), node),
+                Headers.NONE);
     }
 }

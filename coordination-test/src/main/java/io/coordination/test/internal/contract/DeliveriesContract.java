@@ -3,7 +3,6 @@ package io.coordination.test.internal.contract;
 import static io.coordination.test.internal.contract.SalesTopic.INVOICES;
 import static io.coordination.test.internal.contract.SalesTopic.SHIPPING;
 import static io.coordination.test.internal.contract.SalesTopic.TOPIC;
-import static io.coordination.test.internal.contract.SalesTopic.WEB;
 import static io.coordination.test.internal.contract.SalesTopic.body;
 import static io.coordination.test.internal.contract.SalesTopic.text;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.coordination.ProcessId;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.Outbox;
 import io.coordination.durable.Deliveries;
@@ -38,6 +38,8 @@ public abstract class DeliveriesContract {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    private static final ProcessId SHIPPER = new ProcessId("shipper", 1);
+
     private final Deliveries deliveries;
     private final Outbox outbox;
     private final SalesTopic sales;
@@ -59,14 +61,16 @@ public abstract class DeliveriesContract {
 
     /** Handles a message with a listener whose effect is a row in the outbox. */
     private boolean handle(long position, String effect, Inbox.Handling then) throws Exception {
-        return deliveries.handle(SHIPPING, position, TIMEOUT, () -> {
-            outbox.add(WEB, TOPIC, body(effect));
+        return deliveries.handle(SHIPPING, sales.entryAt(position), TIMEOUT, () -> {
+            outbox.add(SHIPPER, TOPIC, body(effect));
             then.run();
         });
     }
 
     private List<String> effects() {
-        return outbox.first(WEB, 99).stream().map(row -> text(row.payload())).toList();
+        return outbox.first(SHIPPER, 99).stream()
+                .map(row -> text(row.payload()))
+                .toList();
     }
 
     @Test
@@ -187,6 +191,32 @@ public abstract class DeliveriesContract {
 
         assertThat(effects()).containsExactly("first", "second");
         assertThat(sales.countDeliveries(SHIPPING)).isZero();
+    }
+
+    /** Runs twice, because a store may handle its first message differently from later ones. */
+    @Test
+    void messageOfAnotherDatabaseDoesNotTakeTheDeliveryAtItsPosition() throws Exception {
+        sales.assign(SHIPPING, early, 1L, 2L);
+
+        for (long position : List.of(1L, 2L)) {
+            LogEntry other = SalesTopic.otherMessageAt(sales.entryAt(position));
+            assertThat(deliveries.handle(SHIPPING, other, TIMEOUT, () -> outbox.add(SHIPPER, TOPIC, body("other"))))
+                    .isFalse();
+            assertThat(handle(position, "own", () -> {})).isTrue();
+        }
+
+        assertThat(effects()).containsExactly("own", "own");
+    }
+
+    @Test
+    void messageThatHasMovedDoesNotTakeTheDeliveryAtItsFormerPosition() throws Exception {
+        sales.assign(SHIPPING, early, 1L, 2L);
+        LogEntry second = sales.entryAt(2);
+        LogEntry moved = new LogEntry(second.key(), 1, second.id(), second.payload(), null, second.headers());
+
+        assertThat(deliveries.handle(SHIPPING, moved, TIMEOUT, () -> {})).isFalse();
+
+        assertThat(sales.countDeliveries(SHIPPING)).isEqualTo(2);
     }
 
     @Test

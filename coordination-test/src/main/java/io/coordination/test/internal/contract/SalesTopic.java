@@ -73,6 +73,25 @@ record SalesTopic(DurableStore store) {
         assertThat(store.log().assignPositions(TOPIC, 1_000)).isEqualTo(payloads.length);
     }
 
+    /** Returns the message at a position, after adding messages until there is one. */
+    LogEntry entryAt(long position) {
+        while (store.log().read(TOPIC, position - 1, 1).isEmpty()) {
+            append("filler");
+        }
+        return store.log().read(TOPIC, position - 1, 1).get(0);
+    }
+
+    /** Returns a message that another database has at the position of the given one. */
+    static LogEntry otherMessageAt(LogEntry entry) {
+        return new LogEntry("other", entry.position(), new MessageId(WEB, 1), body("other"), null, Headers.NONE);
+    }
+
+    /** Moves the start of the log, and deletes messages up to it. */
+    int deleteUpTo(long position, int maximum) {
+        put(new Cursor(Kind.START, TOPIC, "", "", position, 0));
+        return store.log().deleteHandled(TOPIC, maximum);
+    }
+
     /** Assigns all missing positions, and returns the whole log. */
     List<LogEntry> entries() {
         store.log().assignPositions(TOPIC, 1_000);

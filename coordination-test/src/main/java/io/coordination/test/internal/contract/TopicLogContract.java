@@ -15,6 +15,7 @@ import io.coordination.causal.Outbox.Row;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicLog;
 import io.coordination.durable.TopicLog.AddedMessage;
+import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,8 @@ public abstract class TopicLogContract {
 
         assertThat(log.assignPositions(TOPIC, 9)).isOne();
 
-        assertThat(log.read(TOPIC, 0, 9)).containsExactly(new LogEntry(1, added.id(), body("order"), null));
+        assertThat(log.read(TOPIC, 0, 9))
+                .containsExactly(new LogEntry(added.row().key(), 1, added.id(), body("order"), null, Headers.NONE));
         assertThat(log.findPositions(List.of(key))).isEqualTo(Map.of(key, 1L));
         assertThat(log.assignPositions(TOPIC, 9)).isZero();
     }
@@ -123,7 +125,7 @@ public abstract class TopicLogContract {
             sales.add("slow");
             OtherThreads.run(() -> {
                 sales.append("fast");
-                assertThat(log.delete(TOPIC, 9, 9)).isOne();
+                assertThat(sales.deleteUpTo(9, 9)).isOne();
             });
         });
 
@@ -152,10 +154,11 @@ public abstract class TopicLogContract {
         assertThat(log.assignPositions(TOPIC, 9)).isEqualTo(4);
         sales.add("e");
 
-        assertThat(log.delete("prices", 3, 9)).isZero();
-        assertThat(log.delete(TOPIC, 3, 2)).isEqualTo(2);
+        assertThat(log.deleteHandled(TOPIC, 9)).isZero();
+        assertThat(sales.deleteUpTo(3, 2)).isEqualTo(2);
+        assertThat(log.deleteHandled("prices", 9)).isZero();
         assertThat(log.findPositions(List.of(deletedKey))).isEmpty();
-        assertThat(log.delete(TOPIC, 3, 2)).isOne();
+        assertThat(log.deleteHandled(TOPIC, 2)).isOne();
 
         assertThat(sales.entries()).extracting(LogEntry::position).containsExactly(4L, 5L);
     }
@@ -183,7 +186,7 @@ public abstract class TopicLogContract {
 
         assertThat(sales.entries()).extracting(LogEntry::id).containsExactly(outboxId(OLD, 1), outboxId(OLD, 2));
 
-        assertThat(log.delete(TOPIC, 2, 9)).isEqualTo(2);
+        assertThat(sales.deleteUpTo(2, 9)).isEqualTo(2);
         assertThat(log.accept(TOPIC, OLD, outboxId(OLD, 2), body("order"))).isTrue();
         assertThat(sales.entries()).isEmpty();
     }

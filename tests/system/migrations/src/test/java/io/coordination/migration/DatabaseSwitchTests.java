@@ -1,5 +1,9 @@
 package io.coordination.migration;
 
+import io.coordination.state.SharedStateStore;
+import io.coordination.state.StoredState;
+
+import io.coordination.jdbc.UnknownDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,17 +45,7 @@ class DatabaseSwitchTests {
             DataSource proxy = ProxyFactory.getProxy(DataSource.class, currentPool);
             return !hidesPool
                     ? proxy
-                    : new AbstractDataSource() {
-                        @Override
-                        public Connection getConnection() throws SQLException {
-                            return proxy.getConnection();
-                        }
-
-                        @Override
-                        public Connection getConnection(String user, String password) throws SQLException {
-                            return getConnection();
-                        }
-                    };
+                    : new UnknownDataSource(() -> proxy);
         }
     }
 
@@ -111,7 +105,7 @@ class DatabaseSwitchTests {
         "MARIADB, database, false, 30",
         "MARIADB, database, true, 2"
     })
-    void everyFeatureFollowsAReplacedPool(Server server, String target, boolean hidesPool, int newMessages) {
+    void everyFeatureFollowsAReplacedPool(Server server, String target, boolean hidesPool, int newMessages) throws Exception {
         Database blue = createTables(server);
         Database green = target.equals("schema") ? createSchemaBeside(blue) : createTables(server);
         try (HikariDataSource greenPool = pool(green.url());
@@ -129,8 +123,10 @@ class DatabaseSwitchTests {
             List<Long> writesInBlue = countWrites(blue);
             context.getBean(Shop.class).usedFeatures().clear();
             Shop.useEveryFeature(context);
-            assertThat(countWrites(blue)).isEqualTo(writesInBlue);
-            assertThat(List.of("lock", "fence", "inbox", "job", "operation_owner"))
+ assertThat(context.getBean(SharedStateStore.class).replace("order", "1", "", new StoredState("paid", 1, 1, "pay", "stamp", "", null))).isTrue();
+
+ assertThat(countWrites(blue)).isEqualTo(writesInBlue);
+            assertThat(List.of("lock", "fence", "inbox", "job", "operation_owner", "state"))
                     .allSatisfy(table -> assertThat(green.jdbc()
                                     .queryForObject("select count(*) from coordination_" + table, Long.class))
                             .as(table)

@@ -1,0 +1,205 @@
+package io.coordination.jdbc.internal.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.jdbc.UnknownDataSource;
+import io.coordination.jdbc.internal.schema.TableLocation;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.HotSwappableTargetSource;
+import org.springframework.dao.TransientDataAccessResourceException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Tests where tables are found after the application has replaced its pool. Each pool has one connection. */
+@Execution(ExecutionMode.CONCURRENT)
+class ReplacedPoolTests {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+    private final List<HikariDataSource> pools = new ArrayList<>();
+    private final HotSwappableTargetSource current = new HotSwappableTargetSource(new DriverManagerDataSource(url));
+    private final DataSource swappable = ProxyFactory.getProxy(DataSource.class, current);
+
+    /** Selects a schema that the settings of its pool do not show. */
+    private static final class SchemaSelector extends DelegatingDataSource {
+        private final String schema;
+
+        SchemaSelector(DataSource pool, String schema) {
+            super(pool);
+            this.schema = schema;
+        }
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            Connection connection = super.getConnection();
+            connection.setSchema(schema);
+            return connection;
+        }
+    }
+
+    ReplacedPoolTests() {
+        for (String schema : List.of("BLUE", "GREEN", "TENANT")) {
+            new JdbcTemplate(swappable)
+                    .execute("create schema %1$s; create table %1$s.log (id varchar(9))".formatted(schema));
+        }
+        current.swap(pool("BLUE"));
+    }
+
+    @AfterEach
+    void closePools() {
+        pools.forEach(HikariDataSource::close);
+    }
+
+    private HikariDataSource pool(String schema) {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(url);
+        pool.setSchema(schema);
+        pool.setMaximumPoolSize(1);
+        pools.add(pool);
+        return pool;
+    }
+
+    private static TableLocation locate(Database database) {
+        TableLocation location = new TableLocation(database, "log");
+        location.prepare();
+        return location;
+    }
+
+    private static TableLocation locate(DataSource dataSource) {
+        return locate(Database.of(dataSource, TIMEOUT, Database.Explainer.NONE));
+    }
+
+    private static String prefixOn(Connection caller, TableLocation location) throws SQLException {
+        AtomicReference<String> prefix = new AtomicReference<>();
+        Database.runOn(caller, session -> prefix.set(location.requirePrefix(session, "")));
+        return String.valueOf(prefix.get());
+    }
+
+    private static String prefixOn(DataSource dataSource, TableLocation location) throws SQLException {
+        try (Connection caller = dataSource.getConnection()) {
+            return prefixOn(caller, location);
+        }
+    }
+
+    private static String schemaOf(OwnConnections connections) throws SQLException {
+        return connections.execute(Connections.Purpose.OTHER, TIMEOUT, Connection::getSchema);
+    }
+
+    private OwnConnections ownConnections() {
+        return new OwnConnections(swappable, "log", dialect -> null, reason -> {});
+    }
+
+    @Test
+    void tenantFollowsAPlainPoolWithoutAFreeConnection() throws SQLException {
+        TableLocation location = locate(swappable);
+
+        current.swap(pool("GREEN"));
+
+        assertThat(prefixOn(new SchemaSelector(swappable, "TENANT"), location)).contains("GREEN");
+    }
+
+    @Test
+    void callerThatLeadsWhereItDidBeforeNeedsNoFreeConnection() throws SQLException {
+        current.swap(new SchemaSelector(pool("GREEN"), "BLUE"));
+        TableLocation location = locate(swappable);
+
+        current.swap(new SchemaSelector(pool("GREEN"), "BLUE"));
+
+        assertThat(prefixOn(swappable, location)).contains("BLUE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callerThatLeadsElsewhereIsRefusedUntilThePoolHasAnswered(boolean usesOwnConnections) throws SQLException {
+        try (OwnConnections own = ownConnections()) {
+            TableLocation location = usesOwnConnections
+                    ? locate(new Database(own, TIMEOUT, Database.Explainer.NONE))
+                    : locate(swappable);
+
+            current.swap(new SchemaSelector(pool("BLUE"), "GREEN"));
+
+            try (Connection caller = swappable.getConnection()) {
+                if (usesOwnConnections) {
+                    assertThat(schemaOf(own)).isEqualTo("BLUE");
+                }
+                assertThatExceptionOfType(TransientDataAccessResourceException.class)
+                        .isThrownBy(() -> prefixOn(caller, location))
+                        .withMessageContainingAll("pool was replaced", "table log", "Try again");
+            }
+            await().atMost(TIMEOUT)
+                    .ignoreException(TransientDataAccessResourceException.class)
+                    .until(() -> prefixOn(swappable, location).contains("GREEN"));
+        }
+    }
+
+    @Test
+    void schemaOfAnUnknownPoolIsFollowed() throws SQLException {
+        DataSource unknown = new UnknownDataSource(() -> swappable);
+        TableLocation location = locate(unknown);
+        HikariDataSource green = pool("GREEN");
+        green.setMaximumPoolSize(2);
+
+        current.swap(green);
+
+        await().atMost(TIMEOUT).until(() -> prefixOn(unknown, location).contains("GREEN"));
+    }
+
+    @Test
+    void ownConnectionsFollowThePoolOnceItHasAnswered() throws SQLException {
+        try (OwnConnections own = ownConnections()) {
+            assertThat(schemaOf(own)).isEqualTo("BLUE");
+            current.swap(new SchemaSelector(pool("BLUE"), "GREEN"));
+
+            try (Connection caller = swappable.getConnection()) {
+                assertThat(schemaOf(own)).isNotEqualTo(caller.getSchema());
+            }
+
+            await().atMost(TIMEOUT).until(() -> schemaOf(own).equals("GREEN"));
+        }
+    }
+
+    @Test
+    void ownConnectionsAskThePoolAgainIfItHasNotAnswered() throws SQLException {
+        try (OwnConnections own = ownConnections()) {
+            assertThat(schemaOf(own)).isEqualTo("BLUE");
+            CompletableFuture<Boolean> hasTimedOut = new CompletableFuture<>();
+            AtomicBoolean isFirstRequest = new AtomicBoolean(true);
+            current.swap(new DelegatingDataSource(new SchemaSelector(pool("BLUE"), "GREEN")) {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    if (isFirstRequest.getAndSet(false) && hasTimedOut.join()) {
+                        throw new SQLTransientConnectionException("No connection is available.");
+                    }
+                    return super.getConnection();
+                }
+            });
+            assertThat(schemaOf(own)).isEqualTo("BLUE");
+
+            hasTimedOut.complete(true);
+
+            await().atMost(TIMEOUT).until(() -> schemaOf(own).equals("GREEN"));
+        }
+    }
+}
