@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -180,6 +181,32 @@ class JdbcDurableStoreContractTests {
 
         assertThat(payloads(store)).containsExactly("first", "second", "shipped", "shipped");
         assertThat(jdbc.queryForList("select * from contract_outbox_delivery")).isEmpty();
+    }
+
+    @Test
+    void pauseBetweenTheDeleteAndTheCommitBlocksNoNewMessage() throws Exception {
+        LogEntry last = registerWithTwoDeliveries().get(1);
+        List<String> logged = new ArrayList<>();
+        TransactionSynchronization pause = new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                logged.addAll(CompletableFuture.supplyAsync(() -> {
+                            add("third");
+                            return payloads(store);
+                        })
+                        .join());
+            }
+        };
+
+        assertThat(store.deliveries()
+                        .handle(
+                                SHIPPING,
+                                last,
+                                TIMEOUT,
+                                () -> TransactionSynchronizationManager.registerSynchronization(pause)))
+                .isTrue();
+
+        assertThat(logged).containsExactly("first", "second", "third");
     }
 
     @Test

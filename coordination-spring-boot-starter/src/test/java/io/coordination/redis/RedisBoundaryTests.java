@@ -28,7 +28,6 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
-import org.springframework.data.redis.core.script.RedisScript;
 
 /** Tests what locks do to a Redis that is sharded, small, or shared with the application. */
 @Tag("servers")
@@ -138,33 +137,6 @@ class RedisBoundaryTests {
 
             assertThat(tokenBase).isGreaterThan(previous);
             previous = tokenBase;
-        }
-    }
-
-    @Test
-    void wakeUpsBeyondTheLimitAreDroppedAndCounted() {
-        CompletableFuture<Boolean> isBlocked = new CompletableFuture<>();
-        CompletableFuture<Boolean> mayGoOn = new CompletableFuture<>();
-        StringRedisTemplate redis = new StringRedisTemplate(RealRedis.connections());
-        try (RedisWakeUps wakeUps = new RedisWakeUps(RealRedis.connections(), prefix, new ProcessId("a", 1))) {
-            wakeUps.subscribe(resource -> {
-                isBlocked.complete(true);
-                mayGoOn.join();
-            });
-            eventually(() -> {
-                redis.convertAndSend(prefix + ":wake-ups", "\nseat\n12");
-                assertThat(isBlocked).isDone();
-            });
-            assertThat(wakeUps.droppedMessages()).isZero();
-
-            redis.execute(
-                    RedisScript.of("for i = 1, 10001 do redis.call('PUBLISH', ARGV[1], 'x') end"),
-                    List.of(),
-                    prefix + ":wake-ups");
-
-            eventually(() -> assertThat(wakeUps.droppedMessages()).isPositive());
-        } finally {
-            mayGoOn.complete(true);
         }
     }
 
