@@ -34,11 +34,10 @@ public final class KnownDataSources {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final int MAX_WRAPPER_DEPTH = 20;
-    private static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
 
     /** The settings readers, keyed by class name because all of these classes are optional dependencies. */
     private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
-            HIKARI,
+            "com.zaxxer.hikari.HikariDataSource",
             pool -> HikariSettingsReader.of(pool),
             "org.apache.tomcat.jdbc.pool.DataSource",
             KnownDataSources::readTomcatSettings,
@@ -134,7 +133,7 @@ public final class KnownDataSources {
         try {
             return onlyDelegates
                     ? isPlainHikariPool(unwrap(dataSource))
-                    : dataSource.getClass().getName().equals(HIKARI);
+                    : dataSource.getClass().getName().equals("com.zaxxer.hikari.HikariDataSource");
         } catch (Exception failure) {
             log.debug("Could not find the pool behind a data source", failure);
             return false;

@@ -229,9 +229,8 @@ public final class OwnConnections implements Connections, AutoCloseable {
             }
             record Pooled(Destination destination, boolean hasTable) {}
 
-            ReplacedPoolCheck check = wasVerified ? new ReplacedPoolCheck(borrowed, mismatches::incrementAndGet) : null;
-            replacedPoolCheck = check;
-            Connections lookup = check == null ? borrowed : new BorrowedConnections(dataSource, check);
+            replacedPoolCheck = null;
+            Connections lookup = known != null && wasVerified ? lookupAfter(known.origin()) : borrowed;
             Pooled pooled = lookup.execute(
                     Purpose.OTHER,
                     CHECK_TIMEOUT,
@@ -245,6 +244,16 @@ public final class OwnConnections implements Connections, AutoCloseable {
         } finally {
             checkLock.unlock();
         }
+    }
+
+    /** Returns connections for a check that does not depend on a free connection in the new pool. */
+    private Connections lookupAfter(Origin former) {
+        if (KnownDataSources.isPlainHikariPool(dataSource)) {
+            return borrowed.confirmedSince(former);
+        }
+        ReplacedPoolCheck check = new ReplacedPoolCheck(borrowed, mismatches::incrementAndGet);
+        replacedPoolCheck = check;
+        return new BorrowedConnections(dataSource, check);
     }
 
     /**

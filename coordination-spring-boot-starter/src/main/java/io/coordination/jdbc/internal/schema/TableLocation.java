@@ -132,7 +132,6 @@ public final class TableLocation {
             known = place.refresh();
             isReached = reaches(caller, known);
         }
-
         Check check = new Check(known, isReached, System.nanoTime());
         checks.put(physical, check);
         return check;

@@ -32,7 +32,7 @@ final class CommitTimestamps implements TransactionSynchronization {
 
     /** Returns the timestamps of the calling thread's transaction, which must be open, for the log that has this name on its connection. */
     static CommitTimestamps of(String log, CallersTransaction statements) {
-        return statements.require().attribute(List.of(CommitTimestamps.class, log), transaction -> {
+        return statements.require().attribute(List.of(statements, log), transaction -> {
             CommitTimestamps created = new CommitTimestamps(log, statements, transaction);
             transaction.register(created);
             return created;

@@ -18,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,11 +27,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.scope.ScopedProxyFactoryBean;
 import org.springframework.aop.target.HotSwappableTargetSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 /** Tests where tables are found after the application has replaced its pool. Each pool has one connection. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -118,6 +123,24 @@ class ReplacedPoolTests {
         current.swap(pool("GREEN"));
 
         assertThat(prefixOn(new SchemaSelector(swappable, "TENANT"), location)).contains("GREEN");
+    }
+
+    @Test
+    void scopedProxyHidesNothingButOtherAdviceMay() {
+        DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+        beans.registerSingleton("pool", pool("BLUE"));
+        ScopedProxyFactoryBean scoped = new ScopedProxyFactoryBean();
+        scoped.setTargetBeanName("pool");
+        scoped.setBeanFactory(beans);
+        MethodInterceptor advice = MethodInvocation::proceed;
+        ProxyFactory advised = new ProxyFactory(pool("BLUE"));
+        advised.addAdvice(advice);
+
+        assertThat(KnownDataSources.isPlainHikariPool(
+                        new LazyConnectionDataSourceProxy((DataSource) scoped.getObject())))
+                .isTrue();
+        assertThat(KnownDataSources.isPlainHikariPool((DataSource) advised.getProxy()))
+                .isFalse();
     }
 
     @Test

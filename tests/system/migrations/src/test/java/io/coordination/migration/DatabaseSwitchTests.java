@@ -1,17 +1,14 @@
 package io.coordination.migration;
 
-import io.coordination.state.SharedStateStore;
-import io.coordination.state.StoredState;
-
-import io.coordination.jdbc.UnknownDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
-import java.sql.Connection;
-import java.sql.SQLException;
+import io.coordination.jdbc.UnknownDataSource;
+import io.coordination.state.SharedStateStore;
+import io.coordination.state.StoredState;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,7 +24,6 @@ import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Verifies that all features go on when a running application gets another database, or its database loses commits. */
@@ -43,9 +39,7 @@ class DatabaseSwitchTests {
         @Bean
         DataSource dataSource(HotSwappableTargetSource currentPool, @Value("${hide-pool:false}") boolean hidesPool) {
             DataSource proxy = ProxyFactory.getProxy(DataSource.class, currentPool);
-            return !hidesPool
-                    ? proxy
-                    : new UnknownDataSource(() -> proxy);
+            return !hidesPool ? proxy : new UnknownDataSource(() -> proxy);
         }
     }
 
@@ -105,7 +99,8 @@ class DatabaseSwitchTests {
         "MARIADB, database, false, 30",
         "MARIADB, database, true, 2"
     })
-    void everyFeatureFollowsAReplacedPool(Server server, String target, boolean hidesPool, int newMessages) throws Exception {
+    void everyFeatureFollowsAReplacedPool(Server server, String target, boolean hidesPool, int newMessages)
+            throws Exception {
         Database blue = createTables(server);
         Database green = target.equals("schema") ? createSchemaBeside(blue) : createTables(server);
         try (HikariDataSource greenPool = pool(green.url());
@@ -123,9 +118,11 @@ class DatabaseSwitchTests {
             List<Long> writesInBlue = countWrites(blue);
             context.getBean(Shop.class).usedFeatures().clear();
             Shop.useEveryFeature(context);
- assertThat(context.getBean(SharedStateStore.class).replace("order", "1", "", new StoredState("paid", 1, 1, "pay", "stamp", "", null))).isTrue();
+            assertThat(context.getBean(SharedStateStore.class)
+                            .replace("order", "1", "", new StoredState("paid", 1, 1, "pay", "stamp", "", null)))
+                    .isTrue();
 
- assertThat(countWrites(blue)).isEqualTo(writesInBlue);
+            assertThat(countWrites(blue)).isEqualTo(writesInBlue);
             assertThat(List.of("lock", "fence", "inbox", "job", "operation_owner", "state"))
                     .allSatisfy(table -> assertThat(green.jdbc()
                                     .queryForObject("select count(*) from coordination_" + table, Long.class))
