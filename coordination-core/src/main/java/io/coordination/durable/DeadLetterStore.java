@@ -20,11 +20,16 @@ public interface DeadLetterStore {
     void put(StoredDeadLetter letter);
 
     /**
-     * Replaces a {@linkplain Deliveries delivery} with a dead letter. Does nothing if the delivery no longer exists, or belongs to another message by now.
+     * Replaces a {@linkplain Deliveries delivery} with a dead letter. Does nothing if the delivery no longer exists.
      *
      * @return whether the delivery existed
      */
-    boolean replaceDelivery(LogEntry entry, StoredDeadLetter letter);
+    boolean replaceDelivery(long position, StoredDeadLetter letter);
+
+    /** Like the variant with a position, but also does nothing if that position belongs to another message by now, as after a failover. */
+    default boolean replaceDelivery(LogEntry entry, StoredDeadLetter letter) {
+        return replaceDelivery(entry.position(), letter);
+    }
 
     /** {@return the oldest dead letters that match the filter} */
     List<StoredDeadLetter> find(Filter filter, int maximum);

@@ -30,10 +30,16 @@ public interface Deliveries {
      *
      * @param timeout the listener's timeout. The call fails if the database connection does not respond for much longer
      *     than this, because an interrupt cannot end that wait
-     * @return false if the delivery no longer existed, or belongs to another message by now, in which case the transaction is rolled back
+     * @return false if the delivery no longer existed, in which case the transaction is rolled back
      * @throws Exception if the transaction was not committed, or may not have been
      */
-    boolean handle(ListenerName listener, LogEntry entry, Duration timeout, Inbox.Handling handling) throws Exception;
+    boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling handling) throws Exception;
+
+    /** Like the variant with a position, but also returns false if that position belongs to another message by now, as after a failover. */
+    default boolean handle(ListenerName listener, LogEntry entry, Duration timeout, Inbox.Handling handling)
+            throws Exception {
+        return handle(listener, entry.position(), timeout, handling);
+    }
 
     /** Deletes the deliveries up to a position, and the keys that have no deliveries left. */
     void clear(ListenerName listener, long upTo);

@@ -40,6 +40,7 @@ final class DurableTopic {
     private final SerialTask deleteTask;
 
     private volatile boolean isRegistered;
+    private volatile long deleteUpTo;
 
     DurableTopic(String name, DurableContext context, LogLinks links, Executor executor) {
         this.name = name;
@@ -81,7 +82,7 @@ final class DurableTopic {
     }
 
     private void deleteHandledMessages() {
-        if (store.log().deleteHandled(name, PAGE_SIZE) == PAGE_SIZE) {
+        if (store.log().deleteHandled(name, deleteUpTo, PAGE_SIZE) == PAGE_SIZE) {
             deleteTask.request();
         }
     }
@@ -132,8 +133,8 @@ final class DurableTopic {
         }
         listeners.forEach(listener -> listener.invoker().unreadable.onHead(progress.head()));
         listeners.forEach(listener -> listener.check(progress));
-        long start = Math.max(progress.start(), advanceStart(progress, instanceTimeout));
-        if (progress.first() <= start) {
+        deleteUpTo = Math.max(progress.start(), advanceStart(progress, instanceTimeout));
+        if (progress.first() <= deleteUpTo) {
             deleteTask.request();
         }
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A committed message in the log of its topic.
  *
- * @param key the unique key of the message in the log. Unlike the position, it is never used for another message, even after a failover or in another database
+ * @param key the unique key of the message in the log. Unlike the position, it is never used for another message, even after a failover or in another database. Empty if the store does not report it
  * @param position the gapless position in the topic, starting at 1
  * @param redelivery null if the message is for all listeners
  * @hidden
@@ -22,6 +22,11 @@ public record LogEntry(
         Body payload,
         @Nullable Redelivery redelivery,
         Headers headers) {
+
+    /** Creates an entry without a key and without headers. */
+    public LogEntry(long position, MessageId id, Body payload, @Nullable Redelivery redelivery) {
+        this("", position, id, payload, redelivery, Headers.NONE);
+    }
 
     /**
      * Marks an entry as the redelivery of a dead letter to the listener that failed to handle it.

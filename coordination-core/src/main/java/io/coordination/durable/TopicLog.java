@@ -84,9 +84,14 @@ public interface TopicLog {
     OptionalLong findFirstPositionSince(String topic, long time);
 
     /**
-     * Deletes messages up to the position of the topic's {@link Cursor.Kind#START START} cursor.
+     * Deletes messages up to the given position.
      *
      * @return the number of deleted messages
      */
-    int deleteHandled(String topic, int maximum);
+    int delete(String topic, long upTo, int maximum);
+
+    /** Like {@link #delete}, but stops at the stored {@link Cursor.Kind#START START} cursor, which a failover may have moved back. */
+    default int deleteHandled(String topic, long upTo, int maximum) {
+        return delete(topic, upTo, maximum);
+    }
 }

@@ -260,7 +260,7 @@ final class DurableWalk {
                             !unhandledPerInstancePositions.contains(entry.position())
                                     && !unhandledOncePositions.get(keyOf(entry)).contains(entry.position()),
                             "an unhandled message was deleted"));
-            store.log().deleteHandled(TOPIC, Integer.MAX_VALUE);
+            store.log().deleteHandled(TOPIC, start, Integer.MAX_VALUE);
             dispatcher.wake(now);
             scheduleAfter(NANOS_PER_SECOND, this::heartbeat);
         }

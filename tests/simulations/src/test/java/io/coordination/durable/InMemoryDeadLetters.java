@@ -27,8 +27,14 @@ final class InMemoryDeadLetters implements DeadLetterStore {
 
     @Override
     public boolean replaceDelivery(LogEntry entry, StoredDeadLetter letter) {
+        return tables.atomically(
+                () -> tables.hasAtItsPosition(letter.topic(), entry) && replaceDelivery(entry.position(), letter));
+    }
+
+    @Override
+    public boolean replaceDelivery(long position, StoredDeadLetter letter) {
         synchronized (tables) {
-            boolean existed = tables.deleteDelivery(listenerOf(letter), entry);
+            boolean existed = tables.listener(listenerOf(letter)).deliveries.remove(position) != null;
             if (existed) {
                 put(letter);
             }

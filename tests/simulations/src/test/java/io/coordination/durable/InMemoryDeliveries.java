@@ -24,9 +24,19 @@ record InMemoryDeliveries(InMemoryTables tables) implements Deliveries {
     }
 
     @Override
+    public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling handling)
+            throws Exception {
+        return tables.transactions.commitIf(
+                handling, () -> tables.listener(listener).deliveries.remove(position) != null);
+    }
+
+    @Override
     public boolean handle(ListenerName listener, LogEntry entry, Duration timeout, Inbox.Handling handling)
             throws Exception {
-        return tables.transactions.commitIf(handling, () -> tables.deleteDelivery(listener, entry));
+        return tables.transactions.commitIf(
+                handling,
+                () -> tables.hasAtItsPosition(listener.topic(), entry)
+                        && tables.listener(listener).deliveries.remove(entry.position()) != null);
     }
 
     @Override

@@ -119,12 +119,9 @@ final class InMemoryTables {
         topic(topic).unsequenced.add(new LogRow(now(), entry));
     }
 
-    /** Returns whether the message still had its position and its delivery. */
-    boolean deleteDelivery(ListenerName listener, LogEntry entry) {
-        LogRow row = topic(listener.topic()).log.get(entry.position());
-        return row != null
-                && row.key().equals(entry.key())
-                && listener(listener).deliveries.remove(entry.position()) != null;
+    boolean hasAtItsPosition(String topic, LogEntry entry) {
+        LogRow row = topic(topic).log.get(entry.position());
+        return row != null && row.key().equals(entry.key());
     }
 
     Stream<LogRow> messages() {

@@ -175,11 +175,17 @@ final class InMemoryTopicLog implements TopicLog {
     }
 
     @Override
-    public int deleteHandled(String topic, int maximum) {
+    public int deleteHandled(String topic, long upTo, int maximum) {
         synchronized (tables) {
-            TopicRows rows = tables.topic(topic);
-            Cursor start = rows.cursors.get(CursorId.START);
-            NavigableMap<Long, LogRow> handled = rows.log.headMap(start == null ? 0 : start.position(), true);
+            Cursor start = tables.topic(topic).cursors.get(CursorId.START);
+            return start == null ? 0 : delete(topic, Math.min(upTo, start.position()), maximum);
+        }
+    }
+
+    @Override
+    public int delete(String topic, long upTo, int maximum) {
+        synchronized (tables) {
+            NavigableMap<Long, LogRow> handled = tables.topic(topic).log.headMap(upTo, true);
             int count = 0;
             while (count < maximum && handled.pollFirstEntry() != null) {
                 count++;

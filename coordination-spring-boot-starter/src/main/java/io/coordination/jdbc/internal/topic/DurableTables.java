@@ -234,20 +234,23 @@ public final class DurableTables {
                         entry.headers());
     }
 
+    /** @param prefix the schema of the tables and a dot, if the statement's connection needs it */
+    Sql deleteDeliverySql(String prefix, ListenerName listener, long position) {
+        return new Sql(
+                "delete from " + prefix + delivery + " where listener_id = ? and log_position = ?",
+                id(listener, ""),
+                position);
+    }
+
     /**
-     * Returns a statement that deletes the delivery of a message. After a failover or a switch, its position may belong to another message. The log is read by id, because InnoDB would otherwise lock the gap in which new positions are assigned.
-     *
-     * @param prefix the schema of the tables and a dot, if the statement's connection needs it
+     * Deletes nothing if the position belongs to another message, as it may after a failover or a switch. The log is read by id, because InnoDB would otherwise lock the gap in which new positions are assigned.
      */
     Sql deleteDeliverySql(String prefix, ListenerName listener, LogEntry entry) {
-        return new Sql(
-                "delete from " + prefix + delivery
-                        + " where listener_id = ? and log_position = ? and ? = (select l.log_position from " + prefix
-                        + log + " l where l.id = ?)",
-                id(listener, ""),
-                entry.position(),
-                entry.position(),
-                entry.key());
+        return deleteDeliverySql(prefix, listener, entry.position())
+                .add(
+                        " and ? = (select l.log_position from " + prefix + log + " l where l.id = ?)",
+                        entry.position(),
+                        entry.key());
     }
 
     /** Returns a statement that deletes rows by id. */

@@ -55,9 +55,19 @@ public final class JdbcDeadLetters implements DeadLetterStore {
     }
 
     @Override
+    public boolean replaceDelivery(long position, StoredDeadLetter letter) {
+        return deleteAndThen(
+                tables.deleteDeliverySql("", listenerOf(letter), position), statements -> insert(statements, letter));
+    }
+
+    @Override
     public boolean replaceDelivery(LogEntry entry, StoredDeadLetter letter) {
-        Sql delete = tables.deleteDeliverySql("", new ListenerName(letter.topic(), letter.listener()), entry);
-        return deleteAndThen(delete, statements -> insert(statements, letter));
+        return deleteAndThen(
+                tables.deleteDeliverySql("", listenerOf(letter), entry), statements -> insert(statements, letter));
+    }
+
+    private static ListenerName listenerOf(StoredDeadLetter letter) {
+        return new ListenerName(letter.topic(), letter.listener());
     }
 
     private boolean deleteAndThen(Sql delete, Consumer<Statements> action) {

@@ -53,9 +53,21 @@ public final class JdbcDeliveries implements Deliveries {
                 Commit.MAY_BE_LOST, statements -> action.apply(new JdbcKeyTransaction(tables, statements, listener)));
     }
 
-    /** Deletes the delivery last, so that an instance that is paused in its listener does not block other instances. */
+    @Override
+    public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
+            throws Exception {
+        return handleAndDelete(listener, timeout, call, prefix -> tables.deleteDeliverySql(prefix, listener, position));
+    }
+
     @Override
     public boolean handle(ListenerName listener, LogEntry entry, Duration timeout, Inbox.Handling call)
+            throws Exception {
+        return handleAndDelete(listener, timeout, call, prefix -> tables.deleteDeliverySql(prefix, listener, entry));
+    }
+
+    /** Deletes the delivery last, so that an instance that is paused in its listener does not block other instances. */
+    private boolean handleAndDelete(
+            ListenerName listener, Duration timeout, Inbox.Handling call, Function<String, Sql> deleteInSchema)
             throws Exception {
         tables.location.prepare();
         try {
@@ -68,7 +80,7 @@ public final class JdbcDeliveries implements Deliveries {
                                 requireTransaction(listener).watch();
                                 transaction.setTimeoutUntilCompletion(timeout.plus(COMMIT_ALLOWANCE));
                                 callListener.run();
-                                Sql delete = tables.deleteDeliverySql(requirePrefix(listener), listener, entry);
+                                Sql delete = deleteInSchema.apply(requirePrefix(listener));
                                 boolean isOurs = transaction.requireWithCommit(
                                                 delete,
                                                 CallersTransaction.Planning.EACH_TIME,

@@ -189,17 +189,30 @@ public final class JdbcTopicLog implements TopicLog {
                 .findFirst();
     }
 
-    /** Deletes by id: on MariaDB and MySQL, a range delete would wait for an adjacent uncommitted row. */
     @Override
-    public int deleteHandled(String topic, int maximum) {
-        Function<Dialect, Sql> selectIds = dialect -> new Sql(
-                "select id from " + tables.log
-                        + " where topic_id = ? and log_position > 0 and log_position <= (select c.log_position from "
-                        + tables.cursor + " c where c.id = ?)" + " order by topic_id, log_position"
-                        + dialect.limit("?"),
-                tables.topicId(topic),
-                tables.startId(topic),
+    public int delete(String topic, long upTo, int maximum) {
+        return delete(topic, new Sql("?", upTo), maximum);
+    }
+
+    @Override
+    public int deleteHandled(String topic, long upTo, int maximum) {
+        return delete(
+                topic,
+                new Sql(
+                        "(select least(c.log_position, ?) from " + tables.cursor + " c where c.id = ?)",
+                        upTo,
+                        tables.startId(topic)),
                 maximum);
+    }
+
+    /** Deletes by id: on MariaDB and MySQL, a range delete would wait for an adjacent uncommitted row. */
+    private int delete(String topic, Sql upTo, int maximum) {
+        Function<Dialect, Sql> selectIds = dialect -> new Sql(
+                        "select id from " + tables.log
+                                + " where topic_id = ? and log_position > 0 and log_position <= ",
+                        tables.topicId(topic))
+                .add(upTo)
+                .add(" order by topic_id, log_position" + dialect.limit("?"), maximum);
         return tables.inTransaction(Commit.MAY_BE_LOST, statements -> {
             List<String> ids = statements.queryNow(selectIds.apply(statements.dialect), DurableTables::mapString);
             if (!ids.isEmpty()) {

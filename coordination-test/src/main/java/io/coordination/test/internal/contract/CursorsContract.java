@@ -132,7 +132,7 @@ public abstract class CursorsContract {
     @Test
     void progressDescribesTheLog() {
         sales.create().append("a", "b", "c");
-        assertThat(sales.deleteUpTo(1, 9)).isOne();
+        assertThat(database.store().log().delete(TOPIC, 1, 9)).isOne();
         assertThat(sales.progress().hasUnsequenced()).isFalse();
         sales.add("d");
 

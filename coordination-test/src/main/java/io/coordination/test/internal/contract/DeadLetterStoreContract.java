@@ -2,6 +2,7 @@ package io.coordination.test.internal.contract;
 
 import static io.coordination.test.internal.contract.SalesTopic.INVOICES;
 import static io.coordination.test.internal.contract.SalesTopic.SHIPPING;
+import static io.coordination.test.internal.contract.SalesTopic.TOPIC;
 import static io.coordination.test.internal.contract.SalesTopic.WEB;
 import static io.coordination.test.internal.contract.SalesTopic.body;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -127,6 +128,7 @@ public abstract class DeadLetterStoreContract {
 
         assertThat(deadLetters.find(ALL, 9)).containsExactly(letter);
         assertThat(sales.countDeliveries(SHIPPING)).isOne();
+        assertThat(deadLetters.replaceDelivery(2, letter("a", SHIPPING, 1))).isTrue();
     }
 
     @Test
@@ -140,7 +142,7 @@ public abstract class DeadLetterStoreContract {
         assertThat(log.findPositions(List.of(key))).containsValue(1L);
         assertThat(deadLetters.find(ALL, 9)).isEmpty();
         assertThat(deadLetters.counts()).isEmpty();
-        assertThat(sales.deleteUpTo(1, 9)).isOne();
+        assertThat(log.delete(TOPIC, 1, 9)).isOne();
         assertThat(deadLetters.find(ALL, 9)).containsExactly(letter);
     }
 

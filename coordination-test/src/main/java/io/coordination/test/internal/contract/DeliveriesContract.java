@@ -220,6 +220,14 @@ public abstract class DeliveriesContract {
     }
 
     @Test
+    void deliveryCanBeHandledByItsPositionAlone() throws Exception {
+        sales.assign(SHIPPING, early, 1L);
+
+        assertThat(deliveries.handle(SHIPPING, 1, TIMEOUT, () -> {})).isTrue();
+        assertThat(deliveries.handle(SHIPPING, 1, TIMEOUT, () -> {})).isFalse();
+    }
+
+    @Test
     void failingHandlerIsRolledBackAndKeepsItsDelivery() {
         sales.assign(SHIPPING, early, 1L);
 

@@ -86,12 +86,6 @@ record SalesTopic(DurableStore store) {
         return new LogEntry("other", entry.position(), new MessageId(WEB, 1), body("other"), null, Headers.NONE);
     }
 
-    /** Moves the start of the log, and deletes messages up to it. */
-    int deleteUpTo(long position, int maximum) {
-        put(new Cursor(Kind.START, TOPIC, "", "", position, 0));
-        return store.log().deleteHandled(TOPIC, maximum);
-    }
-
     /** Assigns all missing positions, and returns the whole log. */
     List<LogEntry> entries() {
         store.log().assignPositions(TOPIC, 1_000);

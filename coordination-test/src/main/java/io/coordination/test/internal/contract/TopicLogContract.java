@@ -12,6 +12,7 @@ import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
 import io.coordination.causal.Outbox.Row;
+import io.coordination.durable.Cursor;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicLog;
 import io.coordination.durable.TopicLog.AddedMessage;
@@ -125,7 +126,7 @@ public abstract class TopicLogContract {
             sales.add("slow");
             OtherThreads.run(() -> {
                 sales.append("fast");
-                assertThat(sales.deleteUpTo(9, 9)).isOne();
+                assertThat(log.delete(TOPIC, 9, 9)).isOne();
             });
         });
 
@@ -154,13 +155,24 @@ public abstract class TopicLogContract {
         assertThat(log.assignPositions(TOPIC, 9)).isEqualTo(4);
         sales.add("e");
 
-        assertThat(log.deleteHandled(TOPIC, 9)).isZero();
-        assertThat(sales.deleteUpTo(3, 2)).isEqualTo(2);
-        assertThat(log.deleteHandled("prices", 9)).isZero();
+        assertThat(log.delete("prices", 3, 9)).isZero();
+        assertThat(log.delete(TOPIC, 3, 2)).isEqualTo(2);
         assertThat(log.findPositions(List.of(deletedKey))).isEmpty();
-        assertThat(log.deleteHandled(TOPIC, 2)).isOne();
+        assertThat(log.delete(TOPIC, 3, 2)).isOne();
 
         assertThat(sales.entries()).extracting(LogEntry::position).containsExactly(4L, 5L);
+    }
+
+    @Test
+    void deletionOfHandledMessagesStopsAtTheStoredStart() {
+        sales.append("a", "b", "c");
+        assertThat(log.deleteHandled(TOPIC, 3, 9)).isZero();
+
+        sales.put(new Cursor(Cursor.Kind.START, TOPIC, "", "", 2, 0));
+
+        assertThat(log.deleteHandled(TOPIC, 1, 9)).isOne();
+        assertThat(log.deleteHandled(TOPIC, 3, 9)).isOne();
+        assertThat(sales.payloads()).containsExactly("c");
     }
 
     @Test
@@ -186,7 +198,7 @@ public abstract class TopicLogContract {
 
         assertThat(sales.entries()).extracting(LogEntry::id).containsExactly(outboxId(OLD, 1), outboxId(OLD, 2));
 
-        assertThat(sales.deleteUpTo(2, 9)).isEqualTo(2);
+        assertThat(log.delete(TOPIC, 2, 9)).isEqualTo(2);
         assertThat(log.accept(TOPIC, OLD, outboxId(OLD, 2), body("order"))).isTrue();
         assertThat(sales.entries()).isEmpty();
     }
