@@ -37,26 +37,16 @@ public final class KnownDataSources {
 
     /** The settings readers, keyed by class name because all of these classes are optional dependencies. */
     private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
-            "com.zaxxer.hikari.HikariDataSource",
-            pool -> HikariSettingsReader.of(pool),
-            "org.apache.tomcat.jdbc.pool.DataSource",
-            KnownDataSources::readTomcatSettings,
-            "org.apache.commons.dbcp2.BasicDataSource",
-            KnownDataSources::readDbcpSettings,
-            "com.mchange.v2.c3p0.ComboPooledDataSource",
-            KnownDataSources::readC3p0Settings,
-            "com.alibaba.druid.pool.DruidDataSource",
-            KnownDataSources::readDruidSettings,
-            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource",
-            KnownDataSources::readUnpooledSettings,
-            "org.postgresql.ds.PGSimpleDataSource",
-            KnownDataSources::readUnpooledSettings,
-            "org.mariadb.jdbc.MariaDbDataSource",
-            KnownDataSources::readUnpooledSettings,
-            "com.mysql.cj.jdbc.MysqlDataSource",
-            KnownDataSources::readUnpooledSettings,
-            "org.h2.jdbcx.JdbcDataSource",
-            KnownDataSources::readUnpooledSettings);
+            "com.zaxxer.hikari.HikariDataSource", pool -> HikariSettingsReader.of(pool),
+            "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::readTomcatSettings,
+            "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::readDbcpSettings,
+            "com.mchange.v2.c3p0.ComboPooledDataSource", KnownDataSources::readC3p0Settings,
+            "com.alibaba.druid.pool.DruidDataSource", KnownDataSources::readDruidSettings,
+            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource", KnownDataSources::readUnpooledSettings,
+            "org.postgresql.ds.PGSimpleDataSource", KnownDataSources::readUnpooledSettings,
+            "org.mariadb.jdbc.MariaDbDataSource", KnownDataSources::readUnpooledSettings,
+            "com.mysql.cj.jdbc.MysqlDataSource", KnownDataSources::readUnpooledSettings,
+            "org.h2.jdbcx.JdbcDataSource", KnownDataSources::readUnpooledSettings);
 
     private static final SingletonSupplier<List<Class<?>>> PRESENT_TYPES =
             SingletonSupplier.of(() -> READERS.keySet().stream()

@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.TransientDataAccessResourceException;
 
 /**
@@ -35,6 +37,8 @@ public final class TableLocation {
             String schemaPrefix) {}
 
     private record Check(Place place, boolean isReached, long at) {}
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /** A connection that was rejected may have got its privileges since. */
     private static final long RECHECK_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -59,8 +63,16 @@ public final class TableLocation {
     private Place readPlace() {
         Origin origin = database.origin();
         Place former = place.getIfKnown();
-        return (former == null ? database : database.confirmedSince(former.origin()))
-                .call(jdbc -> readPlace(jdbc, origin));
+        if (former == null) {
+            return database.call(jdbc -> readPlace(jdbc, origin));
+        }
+        Place present = database.confirmedSince(former.origin()).call(jdbc -> readPlace(jdbc, origin));
+        if (!present.destination().equals(former.destination())) {
+            log.warn(
+                    "The table {} is in another database or schema from now on. Rows that this instance has written so far are still in the former one. Copy those that have not been processed.",
+                    table);
+        }
+        return present;
     }
 
     private Place readPlace(Session jdbc, Origin origin) {

@@ -191,7 +191,7 @@ public final class JdbcTopicLog implements TopicLog {
 
     @Override
     public int delete(String topic, long upTo, int maximum) {
-        return delete(topic, new Sql("?", upTo), maximum);
+        return delete(topic, new Sql("log_position <= ?", upTo), maximum);
     }
 
     @Override
@@ -199,19 +199,19 @@ public final class JdbcTopicLog implements TopicLog {
         return delete(
                 topic,
                 new Sql(
-                        "(select least(c.log_position, ?) from " + tables.cursor + " c where c.id = ?)",
+                        "log_position <= ? and log_position <= (select c.log_position from " + tables.cursor
+                                + " c where c.id = ?)",
                         upTo,
                         tables.startId(topic)),
                 maximum);
     }
 
     /** Deletes by id: on MariaDB and MySQL, a range delete would wait for an adjacent uncommitted row. */
-    private int delete(String topic, Sql upTo, int maximum) {
+    private int delete(String topic, Sql condition, int maximum) {
         Function<Dialect, Sql> selectIds = dialect -> new Sql(
-                        "select id from " + tables.log
-                                + " where topic_id = ? and log_position > 0 and log_position <= ",
+                        "select id from " + tables.log + " where topic_id = ? and log_position > 0 and ",
                         tables.topicId(topic))
-                .add(upTo)
+                .add(condition)
                 .add(" order by topic_id, log_position" + dialect.limit("?"), maximum);
         return tables.inTransaction(Commit.MAY_BE_LOST, statements -> {
             List<String> ids = statements.queryNow(selectIds.apply(statements.dialect), DurableTables::mapString);

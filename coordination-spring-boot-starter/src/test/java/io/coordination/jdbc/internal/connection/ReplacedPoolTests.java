@@ -22,12 +22,15 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.scope.ScopedProxyFactoryBean;
 import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -35,6 +38,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 /** Tests where tables are found after the application has replaced its pool. Each pool has one connection. */
+@ExtendWith(OutputCaptureExtension.class)
 class ReplacedPoolTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -175,7 +179,7 @@ class ReplacedPoolTests {
     }
 
     @Test
-    void schemaOfAnUnknownPoolIsFollowed() throws SQLException {
+    void schemaOfAnUnknownPoolIsFollowed(CapturedOutput output) throws SQLException {
         DataSource unknown = new UnknownDataSource(() -> swappable);
         TableLocation location = locate(unknown);
         HikariDataSource green = pool("GREEN");
@@ -184,6 +188,7 @@ class ReplacedPoolTests {
         current.swap(green);
 
         await().atMost(TIMEOUT).until(() -> prefixOn(unknown, location).contains("GREEN"));
+        assertThat(output.getAll()).containsOnlyOnce("The table log is in another database or schema");
     }
 
     @Test
