@@ -90,7 +90,9 @@ public record ScriptGenerator(List<TableChange> changes) {
                     deallocate prepare coordination_change;
                     """.formatted(count, quote(statement));
             case H2 ->
-                "execute immediate casewhen((%s) = 0, %s, 'set @unchanged = 1');\n".formatted(count, quote(statement));
+                "-- H2 loses the rows that are written during this change, so stop all instances first.\n"
+                        + "execute immediate casewhen((%s) = 0, %s, 'set @unchanged = 1');\n"
+                                .formatted(count, quote(statement));
         };
         return "-- Changes " + change.table() + ", unless that has been done.\n" + sql;
     }

@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coordination.jdbc.JobDatabases;
 import io.coordination.jdbc.StoreSource;
@@ -12,14 +13,20 @@ import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.jdbc.internal.schema.TableSet;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -86,7 +93,7 @@ class TableUpgradeTests {
     }
 
     @ParameterizedTest
-    @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
+    @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL"})
     void busyTableIsChangedByALaterStart(String server, CapturedOutput output) throws SQLException {
         DataSource database = withReleasedTable(server, "busy_fence");
         try (Connection running = database.getConnection();
@@ -109,6 +116,42 @@ class TableUpgradeTests {
             transaction.update("update busy_fence set token = 9");
             initialize(startingInstance, "busy_fence", CHANGES);
             assertThat(output).as("A table that is up to date needs no lock").containsOnlyOnce(FAILED);
+        }
+    }
+
+    /** Without a precaution, H2 loses rows in most of these rounds. */
+    @Test
+    void rowsThatAreWrittenDuringAChangeAreKept() {
+        for (int round = 0; round < 10; round++) {
+            String table = "written_fence_" + round;
+            DataSource database = withReleasedTable("H2", table);
+            AtomicInteger written = new AtomicInteger(1);
+            AtomicBoolean isChanged = new AtomicBoolean();
+            List<CompletableFuture<Void>> writers = Stream.generate(() -> CompletableFuture.runAsync(
+                            () -> writeUntil(isChanged, database, table, written), task -> new Thread(task).start()))
+                    .limit(2)
+                    .toList();
+            await().pollInterval(Duration.ofMillis(1)).until(() -> written.get() > 10);
+
+            initialize(database, table, CHANGES.subList(1, 2));
+
+            isChanged.set(true);
+            writers.forEach(CompletableFuture::join);
+            assertThat(new JdbcTemplate(database).queryForObject("select count(*) from " + table, Integer.class))
+                    .isEqualTo(written.get());
+        }
+    }
+
+    private static void writeUntil(AtomicBoolean isDone, DataSource database, String table, AtomicInteger written) {
+        while (!isDone.get()) {
+            try {
+                written.addAndGet(new JdbcTemplate(database)
+                        .update(
+                                "insert into " + table + " (id, lock_name, lock_key, token) values (?, 'seat', '', 7)",
+                                UUID.randomUUID().toString()));
+            } catch (DataAccessException refused) {
+                // A write that fails is not lost in silence
+            }
         }
     }
 }

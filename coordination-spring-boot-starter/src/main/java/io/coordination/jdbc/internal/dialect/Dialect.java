@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +125,11 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
 
     /** Limits the wait for a locked row outside the caller's transaction, if the database has no limit of its own. */
     default void limitLockWait(JdbcTemplate jdbc) {}
+
+    /** Runs a statement that alters a table to which other sessions may be writing. */
+    default void alterTableInUse(Statement statement, String table, String sql) throws SQLException {
+        statement.execute(sql);
+    }
 
     // ---- locks
 

@@ -5,10 +5,18 @@ import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.sql.TakeRules;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.util.StringUtils;
 
 /** The dialect for H2, in any compatibility mode except Oracle. */
 record H2Dialect() implements Dialect {
@@ -17,6 +25,12 @@ record H2Dialect() implements Dialect {
 
     private static final String CLAIM_PARAMETERS =
             "cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as bigint), cast(? as varchar)";
+
+    private static final int MAX_ALTER_ATTEMPTS = 10;
+    private static final Duration SETTLING_TIME = Duration.ofMillis(50);
+
+    /** A paused session checks every 100 ms whether it may go on. */
+    private static final Duration ALTER_RETRY_DELAY = Duration.ofMillis(150);
 
     /** Uses {@code datediff}, because H2 extracts the epoch with a slow decimal division. */
     @Override
@@ -36,6 +50,40 @@ record H2Dialect() implements Dialect {
     @Override
     public String shortLockTimeout() {
         return "set lock_timeout 500";
+    }
+
+    /**
+     * H2 copies a table to add a column, and loses the rows that are written meanwhile. So all other sessions are paused, at a moment when none of them runs a statement or has a lock on the table.
+     */
+    @Override
+    public void alterTableInUse(Statement statement, String table, String sql) throws SQLException {
+        for (int attempt = 1; attempt <= MAX_ALTER_ATTEMPTS; attempt++) {
+            statement.execute("set exclusive 1");
+            try {
+                // A statement that was admitted just before is not listed at once
+                LockSupport.parkNanos(SETTLING_TIME.toNanos());
+                if (!isUsedByOthers(statement.getConnection(), table)) {
+                    statement.execute(sql);
+                    return;
+                }
+            } finally {
+                statement.execute("set exclusive 0");
+            }
+            LockSupport.parkNanos(ALTER_RETRY_DELAY.toNanos());
+        }
+        throw new SQLTimeoutException(
+                "Other transactions keep using the table. On H2, stop all instances before you change it yourself.");
+    }
+
+    private static boolean isUsedByOthers(Connection connection, String table) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(
+                "select 1 from INFORMATION_SCHEMA.SESSIONS where SESSION_ID <> session_id() and (EXECUTING_STATEMENT is not null"
+                        + " or SESSION_ID in (select SESSION_ID from INFORMATION_SCHEMA.LOCKS where upper(TABLE_NAME) = upper(?)))")) {
+            query.setString(1, StringUtils.unqualify(table));
+            try (ResultSet users = query.executeQuery()) {
+                return users.next();
+            }
+        }
     }
 
     @Override

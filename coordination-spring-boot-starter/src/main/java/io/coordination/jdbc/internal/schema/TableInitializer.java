@@ -219,16 +219,20 @@ public final class TableInitializer implements AutoCloseable {
         populator.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
         // Preserve block comments, which Spring would strip, because MySQL and MariaDB read settings from them
         populator.setBlockCommentStartDelimiter("/*-");
-        TableUpgrade upgrade = new TableUpgrade(
-                changes.stream()
-                        .filter(change -> script.contains("create table if not exists " + change.table() + " ("))
-                        .toList(),
-                rename);
+        List<TableChange> ownChanges = changes.stream()
+                .filter(change -> script.contains("create table if not exists " + change.table() + " ("))
+                .toList();
+        TableUpgrade upgrade = new TableUpgrade(ownChanges, rename);
+        boolean mayBeInUse = !ownChanges.isEmpty() && tables.exists(database);
         for (int attempt = 1; ; attempt++) {
             try {
                 database.run(jdbc -> {
                     populator.populate(jdbc.connection());
-                    upgrade.run(jdbc.connection());
+                    if (mayBeInUse) {
+                        upgrade.run(jdbc.connection());
+                    } else {
+                        upgrade.runOnNewTables(jdbc.connection());
+                    }
                 });
                 return;
             } catch (DataAccessException failure) {
