@@ -119,7 +119,7 @@ class TableUpgradeTests {
         }
     }
 
-    /** Without a precaution, H2 loses rows in most of these rounds. */
+    /** Without a precaution, H2 loses rows in some of these rounds. */
     @Test
     void rowsThatAreWrittenDuringAChangeAreKept() {
         for (int round = 0; round < 10; round++) {
