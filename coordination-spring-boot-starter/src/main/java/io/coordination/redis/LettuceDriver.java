@@ -195,7 +195,6 @@ final class LettuceDriver implements RedisDriver {
         connectLock.lock();
         try {
             CompletableFuture<OpenConnection> attempt = currentAttempt.get();
-
             if (attempt == null
                     || attempt.isCompletedExceptionally()
                     || (attempt.isDone() && (!attempt.join().connection().isOpen() || followed.isReplaced(origin)))) {

@@ -89,12 +89,22 @@ public record ScriptGenerator(List<TableChange> changes) {
                     execute coordination_change;
                     deallocate prepare coordination_change;
                     """.formatted(count, quote(statement));
-            case H2 ->
-                "-- H2 loses the rows that are written during this change, so stop all instances first.\n"
-                        + "execute immediate casewhen((%s) = 0, %s, 'set @unchanged = 1');\n"
-                                .formatted(count, quote(statement));
+            case H2 -> guardedOnH2(change, count, statement);
         };
         return "-- Changes " + change.table() + ", unless that has been done.\n" + sql;
+    }
+
+    private static String guardedOnH2(TableChange change, String count, String statement) {
+        String ifMissing = "execute immediate casewhen((%s) = 0, %s, 'set @unchanged = 1');\n";
+        if (!(change instanceof TableChange.AddColumn)) {
+            return ifMissing.formatted(count, quote(statement));
+        }
+        String guard = "alter table %1$s add constraint if not exists %1$s_is_being_changed check (false) nocheck"
+                .formatted(change.table());
+        return "-- The constraint refuses inserts and updates meanwhile, because H2 would lose them.\n"
+                + ifMissing.formatted(count, quote(guard))
+                + ifMissing.formatted(count, quote(statement))
+                + "alter table %1$s drop constraint if exists %1$s_is_being_changed;\n".formatted(change.table());
     }
 
     private static String quote(String text) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.jdbc.JobDatabases;
+import io.coordination.jdbc.ScriptGenerator;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
@@ -21,9 +22,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
@@ -120,10 +121,13 @@ class TableUpgradeTests {
     }
 
     /** Without a precaution, H2 loses rows in some of these rounds. */
-    @Test
-    void rowsThatAreWrittenDuringAChangeAreKept() {
+    @ParameterizedTest
+    @ValueSource(strings = {"initializer", "script"})
+    void rowsThatAreWrittenDuringAChangeAreKept(String way) {
+        List<TableChange> addColumn = CHANGES.subList(1, 2);
+        String script = new ScriptGenerator(addColumn).files().get("releases/h2/9.9.sql");
         for (int round = 0; round < 10; round++) {
-            String table = "written_fence_" + round;
+            String table = way + "_fence_" + round;
             DataSource database = withReleasedTable("H2", table);
             AtomicInteger written = new AtomicInteger(1);
             AtomicBoolean isChanged = new AtomicBoolean();
@@ -133,11 +137,17 @@ class TableUpgradeTests {
                     .toList();
             await().pollInterval(Duration.ofMillis(1)).until(() -> written.get() > 10);
 
-            initialize(database, table, CHANGES.subList(1, 2));
+            if (way.equals("script")) {
+                new JdbcTemplate(database).execute(script.replace("coordination_fence", table));
+            } else {
+                initialize(database, table, addColumn);
+            }
 
             isChanged.set(true);
             writers.forEach(CompletableFuture::join);
             assertThat(new JdbcTemplate(database).queryForObject("select count(*) from " + table, Integer.class))
+                    .isEqualTo(written.get());
+            assertThat(new JdbcTemplate(database).update("update " + table + " set note = 'writable'"))
                     .isEqualTo(written.get());
         }
     }

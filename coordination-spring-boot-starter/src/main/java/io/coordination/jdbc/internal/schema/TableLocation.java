@@ -69,7 +69,7 @@ public final class TableLocation {
         Place present = database.confirmedSince(former.origin()).call(jdbc -> readPlace(jdbc, origin));
         if (!present.destination().equals(former.destination())) {
             log.warn(
-                    "The table {} is in another database or schema from now on. Rows that this instance has written so far are still in the former one. Copy those that have not been processed.",
+                    "The table {} is in another database or schema from now on. The starter does not move its rows, including those that were written during the switch.",
                     table);
         }
         return present;
