@@ -6,6 +6,7 @@ import io.coordination.causal.MessageId;
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.Cursors.Waiting;
 import io.coordination.durable.DeadLetterStore.Filter;
+import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +31,15 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
     private static final Duration CONFIRM_TIMEOUT = Duration.ofDays(365);
 
     private final LocalTopics topics;
+    private final ListenerPauses pauses;
     private final DurableStore store;
     private final String node;
 
     /** The exceptions of this instance's most recent dead letters, by dead letter id. */
     private final Map<String, Throwable> causes = new LinkedHashMap<>();
 
-    Backlogs(LocalTopics topics) {
+    Backlogs(LocalTopics topics, ListenerPauses pauses) {
+        this.pauses = pauses;
         this.topics = topics;
         this.store = topics.context.store();
         this.node = topics.context.self().nodeId();
@@ -46,7 +50,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
         List<ListenerBacklog> backlogs = new ArrayList<>();
         Map<ListenerName, Long> deadLetterCounts =
                 topics.hasTables() ? store.deadLetters().counts() : Map.of();
-        for (TopicProgress progress : progress()) {
+        for (TopicProgress progress : topics.queryProgress()) {
             Cursor start = progress.cursor(Kind.START);
             Waiting unsequenced =
                     progress.hasUnsequenced() ? store.cursors().unsequenced(progress.topic()) : new Waiting(0, 0);
@@ -77,16 +81,13 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
                 progress.findRunningInstances(cursor.listener()).stream()
                         .map(Cursor::node)
                         .sorted()
-                        .toList());
-    }
-
-    private List<TopicProgress> progress() {
-        return topics.hasTables() ? store.cursors().queryProgress("", List.of()) : List.of();
+                        .toList(),
+                progress.findPause(cursor.listener()).orElse(null));
     }
 
     /** Returns the progress of the topic, or empty if the topic has no such listener. */
     private Optional<TopicProgress> findProgress(String topic, String listener) {
-        return progress().stream()
+        return topics.queryProgress().stream()
                 .filter(candidate -> candidate.topic().equals(topic)
                         && candidate
                                 .find(listener, "")
@@ -163,6 +164,27 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
                 .change(topic, progress -> Retention.retire(progress, listener))
                 .delete()
                 .isEmpty();
+    }
+
+    @Override
+    public void pause(String listener) {
+        pause(listener, node);
+    }
+
+    @Override
+    public void pause(String listener, String by) {
+        try {
+            if (pauses.pause(listener, by)) {
+                TimeUnit.MILLISECONDS.sleep(RecentProgress.MAX_AGE.toMillis());
+            }
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+        }
+    }
+
+    @Override
+    public void resume(String listener) {
+        pauses.resume(listener);
     }
 
     // ---- for KeptDeadLetters

@@ -36,7 +36,11 @@ public record Cursor(Kind kind, String topic, String listener, String node, long
         /** One instance of a listener that runs on each instance. */
         READER,
         /** One instance of a listener that runs once per application. Its position is not used. */
-        WORKER
+        WORKER,
+        /** The pause of a listener. Its node is who has set it, and its time is when. */
+        PAUSE,
+        /** One instance that obeys pauses, as those of release 0.3 do not. Its listener is empty. */
+        PAUSABLE
     }
 
     /** {@return whether this cursor belongs to a listener as a whole} */
@@ -47,6 +51,15 @@ public record Cursor(Kind kind, String topic, String listener, String node, long
     /** {@return whether this cursor belongs to a listener on one instance} */
     public boolean isInstance() {
         return kind == Kind.READER || kind == Kind.WORKER;
+    }
+
+    /** {@return whether release 0.3 must not see this cursor, because it does not know its kind} */
+    public boolean isAboutPauses() {
+        return kind == Kind.PAUSE || kind == Kind.PAUSABLE;
+    }
+
+    boolean hasHeartbeat() {
+        return isInstance() || kind == Kind.PAUSABLE;
     }
 
     Cursor withPosition(long newPosition) {

@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 /**
  * Records the listeners of a topic and the progress of each. A cursor is identified by its topic, listener and node id;
- * the cursors of the topic itself are identified by their kind. A cursor's position never decreases.
+ * the cursors of the topic itself are identified by their kind, and a pause by its kind and listener. A cursor's position never decreases.
  *
  * <p>Thread-safe. Calls may block. Failures are reported as described in {@link TopicLog}.
  *
@@ -18,7 +18,7 @@ public interface Cursors {
 
     /**
      * {@return a consistent snapshot of the progress of all topics} First records a heartbeat for the given listeners
-     * of an instance.
+     * of an instance, and for its {@link Cursor.Kind#PAUSABLE PAUSABLE} cursors in their topics.
      */
     List<TopicProgress> queryProgress(String node, Collection<ListenerName> listeners);
 

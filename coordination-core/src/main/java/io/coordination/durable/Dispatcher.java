@@ -53,8 +53,18 @@ final class Dispatcher {
     private static final int MIN_PAGE_SIZE = 8;
     private static final int MAX_PAGE_SIZE = 256;
 
-    /** A call of the listener. */
-    record Call(String key, LogEntry entry, int attempt) {}
+    /** A call of the listener, with the number of instances that have crashed during earlier calls for its message. */
+    record Call(String key, LogEntry entry, int attempt, int crashes) {}
+
+    /** The steps by which a message that may crash this instance gets to {@linkplain CrashLimit run alone}. */
+    private enum Isolation {
+        NONE,
+        /** No keys are claimed until the running calls have ended, and no other listener runs a message alone. */
+        WANTED,
+        GRANTED,
+        /** The message is being claimed, or is running. */
+        IN_USE
+    }
 
     enum Outcome {
         /** This instance has handled the message, or stored it as a dead letter. */
@@ -68,6 +78,7 @@ final class Dispatcher {
 
     private final String owner;
     private final SubscriberOptions options;
+    final CrashLimit crashLimit;
     private final Deque<ClaimedKey> waiting = new ArrayDeque<>();
     private final Map<String, ClaimedKey> running = new LinkedHashMap<>();
     private final List<Release> releases = new ArrayList<>();
@@ -82,6 +93,8 @@ final class Dispatcher {
     private long releaseDeadline = Alarm.NEVER;
     private int pageSize = MIN_PAGE_SIZE;
     private boolean isStopped;
+    private boolean isPaused;
+    private Isolation isolation = Isolation.NONE;
 
     private long windowEnd = Long.MIN_VALUE;
     private int finishedInWindow;
@@ -90,6 +103,7 @@ final class Dispatcher {
     Dispatcher(String owner, SubscriberOptions options) {
         this.owner = owner;
         this.options = options;
+        this.crashLimit = new CrashLimit(options.attempts());
     }
 
     /** Signals that there may be new messages or claimable keys. */
@@ -105,17 +119,20 @@ final class Dispatcher {
     Call nextCall(long now) {
         for (Iterator<ClaimedKey> iterator = waiting.iterator(); iterator.hasNext(); ) {
             ClaimedKey claimedKey = iterator.next();
-            if (isStopped || now >= claimedKey.startDeadline) {
+            if (isPaused || isStopped || now >= claimedKey.startDeadline) {
                 iterator.remove();
                 release(Release.of(claimedKey.key), now);
             }
+        }
+        if (isolation != Isolation.NONE && (isPaused || isStopped || isolation == Isolation.IN_USE) && isIdle()) {
+            isolation = Isolation.NONE;
         }
         ClaimedKey next = running.size() < options.concurrency() ? waiting.poll() : null;
         if (next == null) {
             return null;
         }
         running.put(next.key, next);
-        return new Call(next.key, next.messages.remove(), next.attempts + 1);
+        return new Call(next.key, next.messages.remove(), next.attempts + 1, next.crashes);
     }
 
     void onCallEnded(Call call, Outcome outcome, long now) {
@@ -123,6 +140,7 @@ final class Dispatcher {
         long position = call.entry().position();
         if (outcome == Outcome.DONE && !claimedKey.messages.isEmpty()) {
             claimedKey.attempts = 0;
+            claimedKey.crashes = 0;
             waiting.add(claimedKey);
             return;
         }
@@ -174,13 +192,17 @@ final class Dispatcher {
                 .map(claimed -> claimed.key)
                 .toList();
         int keysToClaim = keysToClaim();
+        boolean isAlone = isolation == Isolation.GRANTED;
         pollInFlight = new Poll(
                 owner,
                 List.copyOf(releases),
                 heldKeys,
                 keysToRenew,
                 keysToClaim,
-                keysToClaim == 0 ? 0 : Math.min(MAX_PAGE_SIZE, Math.max(pageSize, keysToClaim)));
+                keysToClaim == 0 || isAlone ? 0 : Math.min(MAX_PAGE_SIZE, Math.max(pageSize, keysToClaim)),
+                crashLimit,
+                isAlone);
+        isolation = isAlone ? Isolation.IN_USE : isolation;
         polledAt = now;
         releases.clear();
         releaseDeadline = Alarm.NEVER;
@@ -205,6 +227,9 @@ final class Dispatcher {
                         polledAt + RENEW_AFTER_NANOS));
             }
         }
+        if (result.hasSuspect()) {
+            isolation = Isolation.WANTED;
+        }
         pageSize = result.needsLargerPage() ? Math.min(MAX_PAGE_SIZE, poll.pageSize() * 2) : MIN_PAGE_SIZE;
         if (result.nextPollDelay() != null) {
             workAvailableAt =
@@ -226,6 +251,29 @@ final class Dispatcher {
         }
     }
 
+    boolean isReadyToRunAlone() {
+        return isolation == Isolation.WANTED && isIdle();
+    }
+
+    /** Called once no other listener of this instance runs a message alone. */
+    void runAlone(long now) {
+        isolation = Isolation.GRANTED;
+        wake(now);
+    }
+
+    boolean isRunningAlone() {
+        return isolation == Isolation.GRANTED || isolation == Isolation.IN_USE;
+    }
+
+    private boolean isIdle() {
+        return running.isEmpty() && waiting.isEmpty() && pollInFlight == null;
+    }
+
+    /** While an operator has paused the listener, no call starts, and no key is claimed. */
+    void setPaused(boolean value) {
+        isPaused = value;
+    }
+
     /** Stops starting new calls, and releases all keys. */
     void stop(long now) {
         isStopped = true;
@@ -238,7 +286,7 @@ final class Dispatcher {
     }
 
     boolean isFinished() {
-        return isStopped && running.isEmpty() && waiting.isEmpty() && releases.isEmpty() && pollInFlight == null;
+        return isStopped && isIdle() && releases.isEmpty();
     }
 
     /** Returns the time at which {@link #nextCall} or {@link #nextPoll} next has work to do if no event occurs. */
@@ -281,7 +329,10 @@ final class Dispatcher {
     }
 
     private int keysToClaim() {
-        return isStopped ? 0 : Math.max(0, options.concurrency() + prefetchCount() - running.size() - waiting.size());
+        if (isStopped || isPaused || isolation == Isolation.WANTED || isolation == Isolation.IN_USE) {
+            return 0;
+        }
+        return Math.max(0, options.concurrency() + prefetchCount() - running.size() - waiting.size());
     }
 
     private int prefetchCount() {
@@ -307,11 +358,13 @@ final class Dispatcher {
 
         long renewAt;
         int attempts;
+        int crashes;
 
         ClaimedKey(Claim claim, long startDeadline, long renewAt) {
             this.key = claim.key();
             this.messages = new ArrayDeque<>(claim.messages());
             this.attempts = claim.attempts();
+            this.crashes = claim.crashes();
             this.startDeadline = startDeadline;
             this.renewAt = renewAt;
         }

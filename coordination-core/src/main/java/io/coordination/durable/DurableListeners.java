@@ -51,4 +51,31 @@ public interface DurableListeners {
      * @throws IllegalStateException if a running instance has the listener
      */
     boolean retire(String topic, String listener);
+
+    /** Like {@link #pause(String, String)}, in the name of this instance. */
+    default void pause(String listener) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not delegate pause.");
+    }
+
+    /**
+     * Pauses a listener on all instances until it is resumed. Its messages wait in its backlog. Calls in progress
+     * continue, and no call begins after this method has returned, which takes about 2 s. Pausing a paused listener
+     * keeps the first pause.
+     *
+     * @param by who sets the pause, such as a user
+     * @throws IllegalArgumentException if no durable topic has a listener with this name
+     * @throws IllegalStateException if an instance of release 0.3 has the listener, and would ignore the pause
+     */
+    default void pause(String listener, String by) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not delegate pause.");
+    }
+
+    /**
+     * Ends the pause of a listener, if it has one. The instances continue with its backlog within about a second.
+     *
+     * @throws IllegalArgumentException if no durable topic has a listener with this name
+     */
+    default void resume(String listener) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not delegate resume.");
+    }
 }

@@ -31,6 +31,7 @@ final class DurableTopic {
     final List<LogListener> listeners = new CopyOnWriteArrayList<>();
 
     final RegisteredTypes types;
+    final RecentProgress recentProgress;
 
     private final DurableContext context;
     private final DurableStore store;
@@ -49,6 +50,7 @@ final class DurableTopic {
         this.nodeId = context.self().nodeId();
         this.links = links;
         this.types = new RegisteredTypes(name, context);
+        recentProgress = new RecentProgress(name, context);
         sequenceTask = new SerialTask(
                 "The topic \"" + name + "\"", this::assignPositions, executor, context.time(), context.scheduler());
         deleteTask = new SerialTask(
@@ -96,9 +98,11 @@ final class DurableTopic {
                 .map(listener -> listener.invoker().subscriber)
                 .toList());
         AtomicReference<Cursor> head = new AtomicReference<>();
+        long requestedAt = context.time().nanos();
         List<Cursor> storedCursors = store.cursors()
                 .change(name, progress -> {
                     head.set(progress.cursor(Kind.HEAD));
+                    recentProgress.update(progress, requestedAt);
                     return Retention.register(progress, nodeId, registrations);
                 })
                 .put();
@@ -132,6 +136,7 @@ final class DurableTopic {
             onCommit();
         }
         listeners.forEach(listener -> listener.invoker().unreadable.onHead(progress.head()));
+        listeners.forEach(listener -> listener.invoker().warnings.check(progress));
         listeners.forEach(listener -> listener.check(progress));
         deleteUpTo = Math.max(progress.start(), advanceStart(progress, instanceTimeout));
         if (progress.first() <= deleteUpTo) {

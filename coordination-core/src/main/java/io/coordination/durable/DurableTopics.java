@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class DurableTopics {
 
     private final LocalTopics topics;
+    final ListenerPauses pauses;
     private final Backlogs backlogs;
     private final LoggedOutbox outbox;
 
@@ -32,7 +33,8 @@ public final class DurableTopics {
      */
     public DurableTopics(Set<String> names, Outbox outbox, DurableContext context, @Nullable Channel channel) {
         this.topics = new LocalTopics(names, context, channel);
-        this.backlogs = new Backlogs(topics);
+        this.pauses = new ListenerPauses(topics);
+        this.backlogs = new Backlogs(topics, pauses);
         this.outbox = new LoggedOutbox(outbox, topics);
     }
 

@@ -10,7 +10,7 @@ import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.VectorClock;
-import io.coordination.causal.internal.HandlerInvocation;
+import io.coordination.durable.RecentProgress.NotBegunException;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +28,7 @@ final class InstanceListener<T> implements LogListener {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
     private static final int PAGE_SIZE = 128;
     private static final int MAX_CLOCK_SENDERS = 512;
+    private static final long POSTPONE_NANOS = Duration.ofMillis(250).toNanos();
 
     /**
      * How often the cursor is saved. After a crash, the messages handled within this interval and the message that was
@@ -38,6 +39,7 @@ final class InstanceListener<T> implements LogListener {
     private final ListenerInvoker<T> invoker;
     private final DurableContext context;
     private final SerialTask task;
+    private final BacklogCrashes crashes;
 
     /** Null until the listener is registered. */
     private volatile @Nullable StartPoint startPoint;
@@ -69,12 +71,14 @@ final class InstanceListener<T> implements LogListener {
      * @param sender represents the log as a sender in an inbox
      * @param deliveriesUpTo messages up to this position may have deliveries left from a time when the listener ran
      *     once per application
+     * @param markUpTo messages up to this position may have crashed an earlier process
      */
-    private record StartPoint(ProcessId sender, long position, long deliveriesUpTo) {}
+    private record StartPoint(ProcessId sender, long position, long deliveriesUpTo, long markUpTo) {}
 
     InstanceListener(ListenerInvoker<T> invoker) {
         this.invoker = invoker;
         this.context = invoker.context;
+        this.crashes = new BacklogCrashes(invoker);
         this.task = new SerialTask(
                 "The listener \"" + invoker.name.name() + "\"",
                 this::handleAll,
@@ -99,7 +103,11 @@ final class InstanceListener<T> implements LogListener {
             position = instanceCursor.position();
             checkedPosition = 0;
             isLogReplaced = false;
-            startPoint = new StartPoint(sender, instanceCursor.position(), listenerCursor.position());
+            startPoint = new StartPoint(
+                    sender,
+                    instanceCursor.position(),
+                    listenerCursor.position(),
+                    BacklogCrashes.lastMarkedPosition(instanceCursor.position(), headCursor.position()));
         } else if (!known.sender().equals(sender)) {
             isLogReplaced = true;
         }
@@ -165,7 +173,7 @@ final class InstanceListener<T> implements LogListener {
         if (remaining > 0) {
             task.requestAfter(Duration.ofNanos(remaining));
         }
-        return remaining > 0 || task.isStopped();
+        return remaining > 0 || task.isStopped() || invoker.progress.isPaused(invoker.name.name());
     }
 
     /** Handles one page of the log, and returns whether more messages may remain. */
@@ -176,7 +184,7 @@ final class InstanceListener<T> implements LogListener {
             if (entry.position() > position + 1) {
                 skipTo(entry.position() - 1, currentStartPoint);
             }
-            if (task.isStopped() || isLogReplaced || (accepts(entry) && !handle(entry, currentStartPoint))) {
+            if (shouldDefer() || isLogReplaced || (accepts(entry) && !handleUnlessCrashing(entry, currentStartPoint))) {
                 return true;
             }
             position = entry.position();
@@ -232,6 +240,21 @@ final class InstanceListener<T> implements LogListener {
                 && (node.isEmpty() || node.equals(context.self().nodeId()));
     }
 
+    private boolean handleUnlessCrashing(LogEntry entry, StartPoint currentStartPoint) {
+        BacklogCrashes.Decision decision = crashes.begin(entry, currentStartPoint.markUpTo());
+        if (decision instanceof BacklogCrashes.Postpone) {
+            retryAt = context.time().nanos() + POSTPONE_NANOS;
+            return false;
+        }
+        try {
+            return decision instanceof BacklogCrashes.GiveUp giveUp
+                    ? moveToDeadLetters(entry, giveUp.crashes(), CrashLimit.toFailure(giveUp.crashes()))
+                    : handle(entry, currentStartPoint);
+        } finally {
+            crashes.end();
+        }
+    }
+
     /** Returns whether the message was handled, skipped, or stored as a dead letter. */
     private boolean handle(LogEntry entry, StartPoint currentStartPoint) {
         int attempt = failedAttempts + 1;
@@ -259,6 +282,8 @@ final class InstanceListener<T> implements LogListener {
             if (!invoker.callInContext(received, () -> callUnlessDuplicate(received, entry, currentStartPoint))) {
                 context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
             }
+        } catch (NotBegunException notBegun) {
+            return false;
         } catch (Throwable failure) {
             // If the dead letter cannot be stored, the last attempt is repeated after the backoff
             retryAt = context.time().nanos()
@@ -287,16 +312,14 @@ final class InstanceListener<T> implements LogListener {
             throws Exception {
         Inbox inbox = invoker.subscriber.options().inbox();
         if (inbox == null) {
+            invoker.progress.requireNotPaused(invoker.name.name());
             invoker.call(message);
             return true;
         }
         // This instance may already have recorded a message from release 0.2 in its inbox, under the message's own id
         boolean hasOwnId = entry.redelivery() == null && Envelope.isDurable(entry.id());
         MessageId id = hasOwnId ? entry.id() : new MessageId(currentStartPoint.sender(), entry.position());
-        return inbox.handleOnce(
-                invoker.name.name(),
-                id,
-                new HandlerInvocation(invoker.subscriber.handler(), () -> invoker.call(message)));
+        return inbox.handleOnce(invoker.name.name(), id, invoker.toInvocation(entry, () -> invoker.call(message)));
     }
 
     private boolean moveToDeadLetters(LogEntry entry, int attempts, Throwable cause) {

@@ -75,6 +75,27 @@ final class KeyAssignment {
         poll.releases().forEach(this::release);
         poll.keysToRenew().forEach(this::renew);
         List<KeyRow> dueRows = dueRows();
+        List<KeyRow> suspects = dueRows.stream()
+                .filter(row -> poll.crashLimit().mustRunAlone(row.attempts(), row.crashes()))
+                .limit(1)
+                .toList();
+        return poll.isAlone() || !suspects.isEmpty()
+                ? assignSuspect(transaction, suspects)
+                : assignKeys(transaction, dueRows, keyExtractor);
+    }
+
+    private Poll.Result assignSuspect(KeyTransaction transaction, List<KeyRow> suspects) {
+        List<KeyRow> claimed = poll.isAlone() ? suspects : List.of();
+        StoredKeys stored =
+                transaction.read(List.of(), claimed.stream().map(KeyRow::key).toList(), 1);
+        List<Claim> claims = new ArrayList<>();
+        claimed.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
+        transaction.write(0, Map.of(), List.copyOf(changedRows.values()), List.copyOf(deletedKeys));
+        return new Poll.Result(claims, Duration.ZERO, false, !poll.isAlone());
+    }
+
+    private Poll.Result assignKeys(
+            KeyTransaction transaction, List<KeyRow> dueRows, Function<LogEntry, @Nullable String> keyExtractor) {
         List<LogEntry> page = dueRows.size() < poll.maxKeys() ? snapshot.messages() : List.of();
         Map<Long, String> deliveries = new LinkedHashMap<>();
         Map<String, List<LogEntry>> messagesByKey = new LinkedHashMap<>();
@@ -110,7 +131,10 @@ final class KeyAssignment {
         boolean isPageFull = !isBlocked && !page.isEmpty() && page.size() == poll.pageSize();
         boolean hasMore = isPageFull || page.size() < snapshot.messages().size() || poll.pageSize() == 0;
         return new Poll.Result(
-                claims, hasMore ? Duration.ZERO : timeUntilNextPoll(), isPageFull && claims.size() < poll.maxKeys());
+                claims,
+                hasMore ? Duration.ZERO : timeUntilNextPoll(),
+                isPageFull && claims.size() < poll.maxKeys(),
+                false);
     }
 
     private void release(Release release) {
@@ -119,13 +143,17 @@ final class KeyAssignment {
             return;
         }
         if (row.first() == release.position()) {
+            // A message that has failed with an exception does not crash its instance
+            KeyRow previous = row.forFirstMessage();
+            int crashes = release.attempts() > previous.attempts() ? 0 : previous.crashes();
             put(new KeyRow(
                     row.key(),
                     "",
                     now + toMicros(release.backoff()),
                     release.position(),
                     release.attempts(),
-                    row.first()));
+                    row.first(),
+                    crashes));
         } else {
             put(row.with("", now));
         }
@@ -144,7 +172,10 @@ final class KeyAssignment {
         return row != null && row.owner().equals(poll.owner()) ? row : null;
     }
 
-    /** Returns the keys to claim. Deletes the keys that have no deliveries and no lease. */
+    /**
+     * Returns the keys to claim. Deletes the keys that have no deliveries and no lease. A lease that another process has
+     * let expire counts as a crash.
+     */
     private List<KeyRow> dueRows() {
         List<KeyRow> dueRows = rows.values().stream()
                 .filter(row -> row.dueAt() <= now && !poll.heldKeys().contains(row.key()))
@@ -160,6 +191,8 @@ final class KeyAssignment {
         return dueRows.stream()
                 .filter(row -> row.first() != 0)
                 .limit(poll.maxKeys())
+                .map(KeyRow::forFirstMessage)
+                .map(row -> row.owner().isEmpty() || row.owner().equals(poll.owner()) ? row : row.withCrash())
                 .toList();
     }
 
@@ -185,7 +218,7 @@ final class KeyAssignment {
     private void claim(KeyRow row, List<LogEntry> messages, List<Claim> claims) {
         put(row.with(poll.owner(), now + LEASE_MICROS));
         boolean hasFailed = !messages.isEmpty() && messages.get(0).position() == row.failedPosition();
-        claims.add(new Claim(row.key(), messages, hasFailed ? row.attempts() : 0));
+        claims.add(new Claim(row.key(), messages, hasFailed ? row.attempts() : 0, hasFailed ? row.crashes() : 0));
     }
 
     private void put(KeyRow row) {

@@ -57,13 +57,28 @@ public interface KeyTransaction {
      * @param owner the process that holds the lease, or empty if there is none
      * @param dueAt when the lease or the backoff after a failure ends
      * @param attempts how many times the message at {@code failedPosition} has failed
+     * @param crashes how many instances have stopped responding while that message was the next one of their key
      * @param first the lowest position with a delivery, or 0 if there is none; read-only
      * @hidden
      */
-    record KeyRow(String key, String owner, long dueAt, long failedPosition, int attempts, long first) {
+    record KeyRow(String key, String owner, long dueAt, long failedPosition, int attempts, long first, int crashes) {
+
+        /** Creates a row without crashes. */
+        public KeyRow(String key, String owner, long dueAt, long failedPosition, int attempts, long first) {
+            this(key, owner, dueAt, failedPosition, attempts, first, 0);
+        }
+
+        /** Returns this row with the failures and crashes of its first message, and no others. */
+        KeyRow forFirstMessage() {
+            return failedPosition == first ? this : new KeyRow(key, owner, dueAt, first, 0, first, 0);
+        }
+
+        KeyRow withCrash() {
+            return new KeyRow(key, owner, dueAt, failedPosition, attempts, first, crashes + 1);
+        }
 
         KeyRow with(String newOwner, long newDueAt) {
-            return new KeyRow(key, newOwner, newDueAt, failedPosition, attempts, first);
+            return new KeyRow(key, newOwner, newDueAt, failedPosition, attempts, first, crashes);
         }
     }
 }

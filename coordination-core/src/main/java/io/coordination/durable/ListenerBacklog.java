@@ -1,7 +1,9 @@
 package io.coordination.durable;
 
+import io.coordination.Pause;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of a durable topic that are waiting for one listener.
@@ -11,6 +13,7 @@ import java.util.List;
  * @param oldest the age of the oldest such message, or zero if there is none
  * @param deadLetters the number of stored dead letters of the listener
  * @param instances the node ids of the running instances that have the listener
+ * @param pause null unless the listener is paused
  */
 public record ListenerBacklog(
         String topic,
@@ -19,9 +22,22 @@ public record ListenerBacklog(
         long messages,
         Duration oldest,
         long deadLetters,
-        List<String> instances) {
+        List<String> instances,
+        @Nullable Pause pause) {
 
     public ListenerBacklog {
         instances = List.copyOf(instances);
+    }
+
+    /** Creates the backlog of a listener that is not paused. */
+    public ListenerBacklog(
+            String topic,
+            String listener,
+            boolean oncePerApplication,
+            long messages,
+            Duration oldest,
+            long deadLetters,
+            List<String> instances) {
+        this(topic, listener, oncePerApplication, messages, oldest, deadLetters, instances, null);
     }
 }

@@ -2,9 +2,11 @@ package io.coordination.durable;
 
 import io.coordination.causal.ClockOrder;
 import io.coordination.causal.DeadLetter;
+import io.coordination.causal.Inbox;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.VectorClock;
+import io.coordination.causal.internal.HandlerInvocation;
 import io.coordination.causal.internal.PayloadReader;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.RunningListener;
@@ -18,14 +20,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -33,6 +39,7 @@ import org.slf4j.Logger;
 final class ListenerInvoker<T> {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
+    private static final Pattern TRACE_HEADER = Pattern.compile("(?i)traceparent|tracestate|b3|x-b3-.*");
     private static final int MAX_ERROR_LENGTH = 2_000;
     private static final long WARNING_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -41,6 +48,11 @@ final class ListenerInvoker<T> {
     final DurableContext context;
 
     final UnreadableMessages unreadable;
+    final RecentProgress progress;
+    final ListenerWarnings warnings;
+
+    /** Held by the one listener of this instance that is running a message {@linkplain CrashLimit alone}. */
+    final Semaphore isolation;
 
     private final PayloadReader reader;
     private final RegisteredTypes registeredTypes;
@@ -56,6 +68,8 @@ final class ListenerInvoker<T> {
             Subscriber<T> subscriber,
             List<Type> topicTypes,
             RegisteredTypes registeredTypes,
+            RecentProgress progress,
+            Semaphore isolation,
             DurableContext context,
             BiConsumer<String, Throwable> causeRecorder) {
         this.subscriber = subscriber;
@@ -64,6 +78,9 @@ final class ListenerInvoker<T> {
         this.causeRecorder = causeRecorder;
         this.reader = new PayloadReader(subscriber, topicTypes, context.codec(), context.messaging());
         this.registeredTypes = registeredTypes;
+        this.progress = progress;
+        this.isolation = isolation;
+        this.warnings = new ListenerWarnings(name, context.self().nodeId());
         this.unreadable = new UnreadableMessages(context.unreadableTimeout());
     }
 
@@ -148,6 +165,19 @@ final class ListenerInvoker<T> {
                         name.topic(),
                         Headers.of(message.headers()),
                         attempt);
+    }
+
+    /** Returns a call for a store to run in its transaction. The listener may be paused while the store begins that. */
+    HandlerInvocation toInvocation(LogEntry entry, Inbox.Handling call) {
+        return new HandlerInvocation(
+                subscriber.handler(), () -> progress.requireNotPaused(name.name()), () -> tenantOf(entry), call);
+    }
+
+    /** Any header may select the tenant, except for the ids of the trace. */
+    private static Object tenantOf(LogEntry entry) {
+        Map<String, String> headers = new HashMap<>(entry.headers().withoutOwn());
+        headers.keySet().removeIf(header -> TRACE_HEADER.matcher(header).matches());
+        return headers;
     }
 
     /** Calls the handler, and interrupts it if it times out. */

@@ -6,6 +6,7 @@ import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -122,6 +123,11 @@ final class LocalTopics {
                         .anyMatch(candidate -> candidate.invoker().name.equals(new ListenerName(topic, listener)));
     }
 
+    /** Returns the progress of all topics of the application. Blocks. */
+    List<TopicProgress> queryProgress() {
+        return hasTables() ? context.store().cursors().queryProgress("", List.of()) : List.of();
+    }
+
     Stream<LogListener> allListeners() {
         return topicsByName.values().stream().flatMap(topic -> topic.listeners.stream());
     }
@@ -166,12 +172,15 @@ final class LocalTopics {
         }
         heartbeatTask.requestAfter(HEARTBEAT_INTERVAL);
         Map<String, TopicProgress> progressByTopic = new HashMap<>();
+        long requestedAt = context.time().nanos();
         context.store()
                 .cursors()
                 .queryProgress(
                         context.self().nodeId(),
                         allListeners().map(listener -> listener.invoker().name).toList())
                 .forEach(topicProgress -> progressByTopic.put(topicProgress.topic(), topicProgress));
+        progressByTopic.forEach((name, progress) -> Optional.ofNullable(topicsByName.get(name))
+                .ifPresent(topic -> topic.recentProgress.update(progress, requestedAt)));
         long evictionTimeoutMicros = evictionTimeoutMicros();
         topicsByName.values().forEach(topic -> topic.check(progressByTopic.get(topic.name), evictionTimeoutMicros));
         announce();

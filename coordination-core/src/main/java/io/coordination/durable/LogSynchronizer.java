@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,6 +46,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     /** The subscribers that read the log, by name. */
     private final Map<String, Subscriber<?>> subscribers = new ConcurrentSkipListMap<>();
 
+    private final Semaphore isolation = new Semaphore(1);
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -136,8 +138,14 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private <T> LogListener createListener(Subscriber<T> subscriber, List<Type> topicTypes, DurableTopic topic) {
-        ListenerInvoker<T> invoker =
-                new ListenerInvoker<>(subscriber, topicTypes, topic.types, topics.context, backlogs::recordCause);
+        ListenerInvoker<T> invoker = new ListenerInvoker<>(
+                subscriber,
+                topicTypes,
+                topic.types,
+                topic.recentProgress,
+                isolation,
+                topics.context,
+                backlogs::recordCause);
         if (subscriber.handler() instanceof OncePerApplication<T> handler) {
             return new SharedListener<>(invoker, handler, topics.executor);
         }

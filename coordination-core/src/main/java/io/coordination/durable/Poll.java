@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param keysToRenew the held keys whose leases are extended
  * @param maxKeys the maximum number of keys to claim
  * @param pageSize the number of new messages to group by key if too few keys are due
+ * @param isAlone whether the instance is ready to run a message alone, and claims no other
  */
 record Poll(
         String owner,
@@ -19,7 +20,9 @@ record Poll(
         Set<String> heldKeys,
         List<String> keysToRenew,
         int maxKeys,
-        int pageSize) {
+        int pageSize,
+        CrashLimit crashLimit,
+        boolean isAlone) {
 
     /** Other instances may claim a key this long after it was claimed or renewed. */
     static final Duration LEASE = Duration.ofSeconds(10);
@@ -37,8 +40,8 @@ record Poll(
         }
     }
 
-    /** The first messages of a claimed key, and how many times the first one has failed. */
-    record Claim(String key, List<LogEntry> messages, int attempts) {}
+    /** The first messages of a claimed key, and the failures and crashes of the first one. */
+    record Claim(String key, List<LogEntry> messages, int attempts, int crashes) {}
 
     /**
      * The result of a poll.
@@ -46,6 +49,7 @@ record Poll(
      * @param nextPollDelay the time until another poll may find work, or null if there is no work until a new message
      *     arrives
      * @param needsLargerPage whether the log may have more keys beyond the page that was read
+     * @param hasSuspect whether a message is due that must run alone. The poll has then claimed nothing
      */
-    record Result(List<Claim> claims, @Nullable Duration nextPollDelay, boolean needsLargerPage) {}
+    record Result(List<Claim> claims, @Nullable Duration nextPollDelay, boolean needsLargerPage, boolean hasSuspect) {}
 }

@@ -25,7 +25,7 @@ final class Retention {
      * listeners only new messages. A new instance starts with the first message that no instance has handled.
      *
      * @return two cursors per listener, in listener order: the cursor of the listener name, then the cursor of the
-     *     instance
+     *     instance. They are followed by the cursor that says that the instance obeys pauses
      */
     static Changes register(TopicProgress progress, String node, List<Registration> listeners) {
         long newListenerPosition = progress.listeners().isEmpty() ? progress.start() : progress.head();
@@ -53,6 +53,9 @@ final class Retention {
                     instancePosition,
                     progress.now()));
         }
+        if (!listeners.isEmpty()) {
+            cursorsToStore.add(new Cursor(Kind.PAUSABLE, progress.topic(), "", node, 0, progress.now()));
+        }
         return new Changes(cursorsToStore, List.of());
     }
 
@@ -63,7 +66,7 @@ final class Retention {
      */
     static Changes leave(TopicProgress progress, String node, Set<String> listenersToKeep) {
         Map<Boolean, List<Cursor>> nodeCursors = progress.cursors().stream()
-                .filter(cursor -> cursor.isInstance() && cursor.node().equals(node))
+                .filter(cursor -> cursor.hasHeartbeat() && cursor.node().equals(node))
                 .map(cursor -> new Cursor(
                         cursor.kind(),
                         cursor.topic(),
@@ -87,7 +90,7 @@ final class Retention {
         for (Cursor cursor : progress.cursors()) {
             if (cursor.isListener()) {
                 handledUpTo = Math.min(handledUpTo, progress.handledPosition(cursor));
-            } else if (cursor.isInstance()
+            } else if (cursor.hasHeartbeat()
                     && progress.now() - cursor.seenAt() - TopicProgress.HEARTBEAT_TIMEOUT_MICROS > evictionTimeout) {
                 evicted.add(cursor);
             } else if (cursor.kind() == Kind.READER) {
@@ -105,7 +108,7 @@ final class Retention {
     static Changes retire(TopicProgress progress, String listener) {
         requireStopped(progress, listener);
         List<Cursor> cursorsToDelete = progress.cursors().stream()
-                .filter(cursor -> (cursor.isListener() || cursor.isInstance())
+                .filter(cursor -> (cursor.isListener() || cursor.isInstance() || cursor.kind() == Kind.PAUSE)
                         && cursor.listener().equals(listener))
                 .toList();
         boolean isLast = !cursorsToDelete.isEmpty() && cursorsToDelete.containsAll(progress.listeners());

@@ -7,6 +7,7 @@ import io.coordination.causal.VectorClock;
 import io.coordination.causal.internal.HandlerInvocation;
 import io.coordination.durable.Dispatcher.Call;
 import io.coordination.durable.Dispatcher.Outcome;
+import io.coordination.durable.RecentProgress.NotBegunException;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.Stepper;
 import io.coordination.work.internal.IncompatibleValueException;
@@ -43,6 +44,9 @@ final class SharedListener<T> implements LogListener {
 
     /** Accessed only within {@link Stepper} steps. */
     private CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
+
+    /** Whether this listener holds {@link ListenerInvoker#isolation}. Accessed only within {@link Stepper} steps. */
+    private boolean isAlone;
 
     /** The entry at which the last poll has stopped, because a poll cannot read the registered types itself. */
     private final AtomicReference<@Nullable LogEntry> entryNeedingTypes = new AtomicReference<>();
@@ -87,6 +91,7 @@ final class SharedListener<T> implements LogListener {
     @Override
     public void check(TopicProgress progress) {
         String name = invoker.name.name();
+        stepper.act(now -> dispatcher.setPaused(progress.findPauseCursor(name).isPresent()));
         boolean hasNewMessages = progress.find(name, "")
                 .filter(cursor -> cursor.position() < progress.head())
                 .isPresent();
@@ -103,6 +108,15 @@ final class SharedListener<T> implements LogListener {
                     context.handlerExecutor(),
                     () -> run(next),
                     rejectedAt -> dispatcher.onCallEnded(next, Outcome.UNAVAILABLE, rejectedAt));
+        }
+        if (isAlone && !dispatcher.isRunningAlone()) {
+            isAlone = false;
+            invoker.isolation.release();
+        }
+        // If another listener is running a message alone, the next heartbeat tries again
+        if (dispatcher.isReadyToRunAlone() && invoker.isolation.tryAcquire()) {
+            isAlone = true;
+            dispatcher.runAlone(now);
         }
         Poll poll = dispatcher.nextPoll(now);
         if (poll != null) {
@@ -206,13 +220,21 @@ final class SharedListener<T> implements LogListener {
             callOutage.onSuccess();
             return report;
         } catch (Throwable unavailable) {
-            callOutage.onFailure(unavailable, context.time().nanos());
+            if (!(unavailable instanceof NotBegunException) || unavailable.getCause() != null) {
+                callOutage.onFailure(unavailable, context.time().nanos());
+            }
             return now -> dispatcher.onCallEnded(call, Outcome.UNAVAILABLE, now);
         }
     }
 
     private LongConsumer readAndHandle(Call call) throws Exception {
         LogEntry entry = call.entry();
+        invoker.progress.requireNotPaused(invoker.name.name());
+        int failures = call.attempt() - 1;
+        if (dispatcher.crashLimit.isExceeded(failures, call.crashes())) {
+            return finish(
+                    call, moveToDeadLetters(entry, failures + call.crashes(), CrashLimit.toFailure(call.crashes())));
+        }
         invoker.refreshTypesFor(entry);
         ReceivedMessage<T> message;
         try {
@@ -253,7 +275,7 @@ final class SharedListener<T> implements LogListener {
     private Outcome handle(LogEntry entry, ReceivedMessage<T> message) throws Exception {
         long startNanos = context.time().nanos();
         AtomicBoolean isBeginningTransaction = new AtomicBoolean();
-        HandlerInvocation invocation = new HandlerInvocation(invoker.subscriber.handler(), () -> {
+        HandlerInvocation invocation = invoker.toInvocation(entry, () -> {
             isBeginningTransaction.set(false);
             invoker.call(message);
         });

@@ -1,11 +1,16 @@
 package io.coordination.durable;
 
 import io.coordination.Internal;
+import io.coordination.Pause;
 import io.coordination.durable.Cursor.Kind;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * A snapshot of the cursors (stored log positions) of one topic.
@@ -70,8 +75,9 @@ public record TopicProgress(
      */
     Optional<Cursor> find(String listener, String node) {
         return cursors.stream()
-                .filter(cursor ->
-                        cursor.listener().equals(listener) && cursor.node().equals(node))
+                .filter(cursor -> !cursor.isAboutPauses()
+                        && cursor.listener().equals(listener)
+                        && cursor.node().equals(node))
                 .findFirst();
     }
 
@@ -79,7 +85,39 @@ public record TopicProgress(
     List<Cursor> findRunningInstances(String listener) {
         return cursors.stream()
                 .filter(cursor -> cursor.isInstance() && cursor.listener().equals(listener))
-                .filter(cursor -> now - cursor.seenAt() < HEARTBEAT_TIMEOUT_MICROS)
+                .filter(this::isRunning)
+                .toList();
+    }
+
+    private boolean isRunning(Cursor instance) {
+        return now - instance.seenAt() < HEARTBEAT_TIMEOUT_MICROS;
+    }
+
+    Optional<Cursor> findPauseCursor(String listener) {
+        return cursors.stream()
+                .filter(cursor ->
+                        cursor.kind() == Kind.PAUSE && cursor.listener().equals(listener))
+                .findFirst();
+    }
+
+    Optional<Pause> findPause(String listener) {
+        return findPauseCursor(listener)
+                .map(cursor -> new Pause(
+                        cursor.node(),
+                        Instant.EPOCH.plus(cursor.seenAt(), ChronoUnit.MICROS),
+                        !findNodesIgnoringPauses(listener).isEmpty()));
+    }
+
+    /** Returns the node ids of the running instances of release 0.3 that have the listener. */
+    List<String> findNodesIgnoringPauses(String listener) {
+        Set<String> obeying = cursors.stream()
+                .filter(cursor -> cursor.kind() == Kind.PAUSABLE && isRunning(cursor))
+                .map(Cursor::node)
+                .collect(Collectors.toSet());
+        return findRunningInstances(listener).stream()
+                .map(Cursor::node)
+                .filter(node -> !obeying.contains(node))
+                .sorted()
                 .toList();
     }
 

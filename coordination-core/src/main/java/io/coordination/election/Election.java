@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * time of the steps that follow, and effects go to an {@link ElectionEffects}. Not thread-safe.
  *
  * <p>FOLLOWER: another process leads or is about to. Becomes CANDIDATE if there is no leader after the backoff, or
- * DECIDED on a handover to this process.
+ * DECIDED on a handover to this process, or if the winner has not used its head start.
  *
- * <p>CANDIDATE: waits for the election lock. Becomes VOTING once it holds the lock, or FOLLOWER if the lock cannot be
- * acquired or another process holds it.
+ * <p>CANDIDATE: waits for the election lock. Becomes VOTING once it holds the lock, FOLLOWER if the store fails or
+ * another process calls for candidates, or DECIDED if the lock stays busy without such a call.
  *
  * <p>VOTING: collects responses. Becomes DECIDED when all have arrived or on timeout, or FOLLOWER if there is no
  * candidate.
@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>STEPPING_DOWN: ends its work and elects a successor. Becomes FOLLOWER when the lease is released or lost.
  *
- * <p>An election only chooses which process requests the lease, so a lost or incorrect message causes a delay but never
- * two leaders.
+ * <p>An election only chooses which process requests the lease first, so a lost or incorrect message causes a delay but
+ * never two leaders. If the winner is late, all processes request the lease, because the winner may be unable to reach
+ * the store, and would win the next election too.
  */
 final class Election {
 
@@ -44,11 +45,15 @@ final class Election {
     final GroupView view;
     private final ElectionBackoff backoff;
     final Ballot ballot;
+    private final StoreProbe probe;
     private final long windowNanos;
 
     Phase phase = Phase.FOLLOWER;
     private boolean mayLead;
     private long now;
+
+    /** Whether this process requests the lease as soon as the store has answered the probe. */
+    private boolean isAwaitingProbe;
 
     /** The number of the latest election known to this process. */
     private long number;
@@ -69,6 +74,7 @@ final class Election {
         view = new GroupView(group, self, settings, effects);
         backoff = new ElectionBackoff(settings, view);
         ballot = new Ballot(group, view, effects);
+        probe = new StoreProbe(effects);
     }
 
     // ---- time
@@ -91,18 +97,22 @@ final class Election {
 
     long nextDeadline() {
         long nextDeadline = Math.min(view.nextDeadline(), ballot.deadline());
+        nextDeadline = mayLead ? Math.min(nextDeadline, probe.retryAt()) : nextDeadline;
         nextDeadline = isLeaderMissing() ? Math.min(nextDeadline, backoff.endsAt()) : nextDeadline;
         return phase == Phase.DECIDED ? Math.min(nextDeadline, backoff.reservedUntil()) : nextDeadline;
     }
 
     void tick() {
         view.tick(now);
+        if (mayLead && probe.retryAt() <= now) {
+            probe.send();
+        }
         if (isLeaderMissing() && backoff.endsAt() <= now) {
             startElection();
         } else if (ballot.isOpen()) {
             countResponses();
         } else if (phase == Phase.DECIDED && backoff.reservedUntil() <= now) {
-            failElection(ElectionOutcome.NOT_TAKEN, backoff.winner() + " did not acquire the lease in time");
+            onWinnerLate();
         } else if (phase == Phase.LEADER) {
             ProcessId preferredSuccessor = view.preferredSuccessor(now);
             if (preferredSuccessor != null) {
@@ -129,18 +139,19 @@ final class Election {
         return phase == Phase.DECIDED && backoff.isReservedFor(self);
     }
 
-    /** Returns the priority of this process as a candidate, or null if it is not willing to lead. */
+    /** Returns the priority of this process as a candidate, or null if it is not willing or able to lead. */
     private @Nullable Integer candidacyPriority() {
-        return mayLead && phase != Phase.STEPPING_DOWN && !backoff.isCoolingDown(now) ? settings.priority() : null;
+        boolean isWilling = mayLead && phase != Phase.STEPPING_DOWN && !backoff.isCoolingDown(now);
+        return isWilling && !probe.hasFailed() ? settings.priority() : null;
     }
 
     // ---- running an election
 
     private void startElection() {
-        backoff.reserve(null, now);
-        if (view.isAlone()) {
+        ProcessId lateWinner = backoff.winner();
+        if (view.isAlone() || lateWinner != null) {
             backoff.reserve(self, now);
-            acquireLease("there is no leader and no link");
+            acquireLease(lateWinner == null ? "there is no leader and no link" : lateWinner + " is late");
         } else {
             transitionTo(Phase.CANDIDATE, "there is no leader");
             effects.acquireLock();
@@ -162,7 +173,16 @@ final class Election {
         countResponses();
     }
 
-    /** Called when the election lock could not be acquired or was lost. */
+    /** Called when the holder of the election lock has not called for candidates. It may not know that it holds it. */
+    void onLockBusy() {
+        if (phase == Phase.CANDIDATE) {
+            ballot.abandon();
+            backoff.reserve(self, now);
+            acquireLease("the holder of the election lock runs no election");
+        }
+    }
+
+    /** Called when the store has not answered the request for the election lock, or the lock was lost. */
     void onLockLost() {
         if (ballot.isLocked()) {
             failElection(ElectionOutcome.LOCK_LOST, "the election lock was lost");
@@ -188,7 +208,20 @@ final class Election {
 
     private void acquireLease(String reason) {
         transitionTo(Phase.DECIDED, reason);
-        effects.acquireLease(Duration.ofNanos(backoff.reservedUntil() - now));
+        isAwaitingProbe = true;
+        probe.send();
+    }
+
+    void onProbeResult(boolean isAnswered) {
+        boolean hadFailed = probe.hasFailed();
+        probe.onResult(isAnswered, now);
+        if (hadFailed != probe.hasFailed()) {
+            view.broadcastReport(candidacyPriority(), now);
+        }
+        if (isAnswered && isAwaitingProbe && isAcquiringLease()) {
+            isAwaitingProbe = false;
+            effects.acquireLease(Duration.ofNanos(Math.max(0, backoff.reservedUntil() - now)));
+        }
     }
 
     /** Returns whether this process is now the leader. */
@@ -202,6 +235,19 @@ final class Election {
         transitionTo(Phase.LEADER, "it holds the lease, with term " + term);
         ballot.abandon();
         return true;
+    }
+
+    private void onWinnerLate() {
+        String reason = backoff.winner() + " did not acquire the lease in time";
+        if (isAcquiringLease()) {
+            probe.onTimeout();
+            view.broadcastReport(candidacyPriority(), now);
+            failElection(ElectionOutcome.NOT_TAKEN, reason);
+        } else {
+            ballot.reportOutcome(ElectionOutcome.NOT_TAKEN, now);
+            ballot.abandon();
+            transitionTo(Phase.FOLLOWER, reason);
+        }
     }
 
     private void onLeaseNotAcquired(String reason) {
@@ -219,9 +265,6 @@ final class Election {
     }
 
     private void abandon(String reason) {
-        if (backoff.isReservedFor(self)) {
-            view.broadcast(new Declined(number));
-        }
         withdraw();
         transitionTo(Phase.FOLLOWER, reason);
         backoff.recordFailure(now);
@@ -294,6 +337,9 @@ final class Election {
     /** Stops this process from starting elections and from being a candidate. */
     void leave() {
         mayLead = false;
+        if (isAcquiringLease()) {
+            view.broadcast(new Declined(number));
+        }
         if (phase == Phase.CANDIDATE || phase == Phase.VOTING || phase == Phase.DECIDED) {
             abandon("this instance is leaving");
         }
@@ -369,7 +415,7 @@ final class Election {
         backoff.reserve(decided.winner(), now);
         String reason = " has won election " + number + ": " + result.reason();
         if (decided.winner().equals(self)) {
-            acquireLease("it" + reason);
+            acceptOrDecline("it" + reason);
         } else {
             transitionTo(sender.equals(self) ? Phase.DECIDED : Phase.FOLLOWER, decided.winner() + reason);
         }
@@ -382,9 +428,19 @@ final class Election {
             backoff.endAt(now);
         } else if (phase == Phase.FOLLOWER && next != null) {
             backoff.reserve(next, now);
-            if (next.equals(self) && mayLead) {
-                acquireLease(from + " is handing over to it");
+            if (next.equals(self)) {
+                acceptOrDecline(from + " is handing over to it");
             }
+        }
+    }
+
+    /** This process may have begun to shut down since it was chosen. */
+    private void acceptOrDecline(String reason) {
+        if (mayLead) {
+            acquireLease(reason);
+        } else {
+            view.broadcast(new Declined(number));
+            abandon("this instance is leaving");
         }
     }
 

@@ -6,8 +6,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines when this process may start an election. It waits while a winner is acquiring the lease, and backs off
- * after each failure.
+ * Determines when this process may act on a missing leader. It gives a winner a head start, and pauses after each
+ * failure.
  */
 final class ElectionBackoff {
 
@@ -17,23 +17,25 @@ final class ElectionBackoff {
      */
     private static final long STARTUP_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private static final int MAX_DOUBLINGS = 10;
+    /** How long only the winner requests the lease, once the previous lease has ended. */
+    private static final long HEAD_START_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** The pause does not grow, because it would delay the next leader after an outage. */
+    private static final long PAUSE_AFTER_FAILURE_NANOS = Duration.ofMillis(500).toNanos();
 
     /** The offset between elections that several processes start for the same reason. */
     private static final long STAGGER_NANOS = Duration.ofMillis(20).toNanos();
 
     private final GroupView view;
-    private final long windowNanos;
     private final long leaseNanos;
     private @Nullable ProcessId winner;
     private long reservationDeadline;
     private long notBefore = Alarm.NEVER;
     private long cooldownUntil = Long.MIN_VALUE;
-    private int failures;
 
     ElectionBackoff(GroupSettings settings, GroupView view) {
         this.view = view;
-        this.windowNanos = settings.window().toNanos();
+
         this.leaseNanos = settings.lease().toNanos();
     }
 
@@ -54,23 +56,19 @@ final class ElectionBackoff {
         notBefore = Math.max(notBefore, time + STAGGER_NANOS * view.countCandidatesBeforeSelf());
     }
 
-    /** Records a failed election. The delay doubles each time, up to the lease duration. */
     void recordFailure(long now) {
-        endAt(now + Math.min(leaseNanos, windowNanos << Math.min(failures++, MAX_DOUBLINGS)));
+        endAt(now + PAUSE_AFTER_FAILURE_NANOS);
     }
 
     void reset() {
-        failures = 0;
+
         winner = null;
     }
 
-    /**
-     * Reserves the lease for the winner. The reservation outlasts the previous leader's lease, which may still be valid
-     * and expires later in the store than it does for its holder.
-     */
+    /** Reserves the lease for the winner until its head start has passed. */
     void reserve(@Nullable ProcessId process, long now) {
         winner = process;
-        reservationDeadline = now + leaseNanos + leaseNanos / 2 + windowNanos;
+        reservationDeadline = Math.max(now, view.previousLeaseEnd()) + HEAD_START_NANOS;
     }
 
     /** Returns the process that is expected to acquire the lease, or null if there is none. */

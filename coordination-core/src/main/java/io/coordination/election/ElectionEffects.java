@@ -12,13 +12,16 @@ interface ElectionEffects {
     void send(ProcessId to, ElectionMessage message);
 
     /**
-     * Requests the election lock. Followed by {@link Election#onLockAcquired} or {@link Election#onLockLost}, unless
-     * {@link #abandonLock} is called first.
+     * Requests the election lock. Followed by {@link Election#onLockAcquired}, {@link Election#onLockBusy} or {@link
+     * Election#onLockLost}, unless {@link #abandonLock} is called first.
      */
     void acquireLock();
 
     /** Releases the lock, or cancels the wait for it. */
     void abandonLock();
+
+    /** Sends a harmless request to the store. Always followed by {@link Election#onProbeResult}. */
+    void probeStore();
 
     /**
      * Requests the leader lease. Followed by {@link Election#onLeaseAcquired} or {@link Election#onLeaseLost}, unless

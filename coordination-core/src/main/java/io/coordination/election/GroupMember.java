@@ -239,6 +239,7 @@ final class GroupMember implements ElectionEffects {
                         LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
                 (acquired, now) ->
                         election.at(now).onLockAcquired(acquired.token().value()),
+                now -> election.at(now).onLockBusy(),
                 now -> election.at(now).onLockLost());
     }
 
@@ -250,6 +251,22 @@ final class GroupMember implements ElectionEffects {
         }
     }
 
+    /** The probe is a lock that nothing else needs. It does not matter whether it is granted or busy. */
+    @Override
+    public void probeStore() {
+        RequestedLease probe = new RequestedLease(stepper);
+        probe.acquire(
+                participant.locks(),
+                Resource.of("election", group + " probe"),
+                createLockOptions(LOCK_LEASE, Duration.ZERO),
+                (acquired, now) -> {
+                    probe.abandon();
+                    election.at(now).onProbeResult(true);
+                },
+                now -> election.at(now).onProbeResult(true),
+                now -> election.at(now).onProbeResult(false));
+    }
+
     @Override
     public void acquireLease(Duration waitAtMost) {
         releaseLease();
@@ -259,6 +276,7 @@ final class GroupMember implements ElectionEffects {
                 leaderResource(),
                 createLockOptions(settings.lease(), waitAtMost),
                 this::onLeaseAcquired,
+                this::onLeaseLost,
                 this::onLeaseLost);
     }
 

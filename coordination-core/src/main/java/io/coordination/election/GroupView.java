@@ -70,6 +70,7 @@ final class GroupView {
     void start(boolean knowsAllMembers, long now) {
         mayBeAlone = knowsAllMembers;
         reportedSince = now;
+        lastSeenAt = now;
         nextHeartbeatAt = now;
     }
 
@@ -82,6 +83,12 @@ final class GroupView {
     /** Returns the term of the latest leader, or 0 if there has been none. */
     long term() {
         return term;
+    }
+
+    /** Estimates when the lease of the latest leader ends. A process that knows of no leader assumes one at its start. */
+    long previousLeaseEnd() {
+        boolean hasResigned = leader == null && term > 0;
+        return hasResigned ? Long.MIN_VALUE : lastSeenAt + settings.lease().toNanos();
     }
 
     GroupStatus status(Phase phase, long now) {

@@ -1,5 +1,6 @@
 package io.coordination.election;
 
+import io.coordination.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +90,14 @@ public interface InstanceCoordinator extends AutoCloseable {
     default CompletionStage<@Nullable Void> pause() {
         return CompletableFuture.completedFuture(null);
     }
+
+    /**
+     * Ends this instance's candidacy in all groups, because it is about to shut down. A leader keeps leading.
+     *
+     * @hidden
+     */
+    @Internal
+    default void withdrawCandidacy() {}
 
     /**
      * Steps down from all groups permanently. The result completes when this instance no longer leads any group.

@@ -209,6 +209,11 @@ final class LeaseCoordinator implements InstanceCoordinator {
         });
     }
 
+    @Override
+    public void withdrawCandidacy() {
+        stepper.act(now -> groups.values().forEach(member -> member.at(now).leave()));
+    }
+
     private CompletableFuture<@Nullable Void> leave(String reason, long now) {
         return CompletableFuture.allOf(groups.values().stream()
                 .map(member -> {

@@ -2,6 +2,7 @@ package io.coordination.election;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
+import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.Stepper;
@@ -30,18 +31,23 @@ final class RequestedLease {
     /**
      * Requests the lease asynchronously.
      *
-     * @param onLost called if the lease cannot be acquired or is lost
+     * @param onBusy called if the store has answered that another process holds the lease
+     * @param onLost called if the lease cannot be acquired for another reason, or is lost
      */
     void acquire(
             DistributedLockManager locks,
             Resource resource,
             LockOptions options,
             ObjLongConsumer<Lease> onAcquired,
+            LongConsumer onBusy,
             LongConsumer onLost) {
         stepper.afterwards(() -> {
             request = locks.acquireAsync(resource, options);
             Object unused = request.whenComplete((lease, failure) -> runUnlessAbandoned(now -> {
-                if (lease == null) {
+                if (failure instanceof LockNotAcquiredException refusal
+                        && refusal.reason() == LockNotAcquiredException.Reason.BUSY) {
+                    onBusy.accept(now);
+                } else if (lease == null) {
                     onLost.accept(now);
                 } else {
                     stepper.afterwards(() -> lease.onLost(loss -> runUnlessAbandoned(onLost)));

@@ -69,7 +69,7 @@ public final class Firing {
                 return;
             }
         } catch (RuntimeException failure) {
-            log.debug("The store did not respond to the claim for the job {}", job.name, failure);
+            log.debug("The store did not respond to the claim for the job {}", job.name(), failure);
         }
         worker.update(now -> tick = job.onClaimFailure(now));
     }

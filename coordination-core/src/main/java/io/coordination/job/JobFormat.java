@@ -1,8 +1,13 @@
 package io.coordination.job;
 
+import io.coordination.Pause;
 import io.coordination.runtime.SanitizingLogger;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +23,9 @@ import org.slf4j.Logger;
 /**
  * The storage format of states and histories: lines of space-separated ASCII fields, with times and durations in
  * milliseconds. A later release may add lines, and may append fields to a line.
+ *
+ * <p>Release 0.3 drops unknown lines when it writes a state, but keeps unknown cursors. So a pause is stored as a cursor
+ * and as a line. The cursor preserves the pause, and a missing line shows that release 0.3 has ignored it.
  */
 final class JobFormat {
 
@@ -27,6 +35,9 @@ final class JobFormat {
      */
     static final int MAX_HISTORY_RUNS = 20;
 
+    private static final int MAX_HISTORY_LINE_LENGTH = JobStore.HISTORY_LENGTH / MAX_HISTORY_RUNS;
+    private static final int MAX_USER_LENGTH = 400;
+    private static final String PAUSE_CURSOR = "p";
     private static final int MAX_INSTANCE_LENGTH = 70;
     private static final int MAX_FAILURE_LENGTH = 100;
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
@@ -43,7 +54,22 @@ final class JobFormat {
                 state.heldUntil(),
                 state.staleLockUntil()));
         new TreeMap<>(state.cursors()).forEach((schedule, time) -> text.append(line("cursor", schedule, time)));
-        return text + line("running", state.running()) + line("crashed", state.crashed());
+        return text + line("running", state.running()) + line("crashed", state.crashed()) + format(state.notes());
+    }
+
+    private static String format(JobNotes notes) {
+        StringBuilder text = new StringBuilder();
+        Pause pause = notes.pause();
+        if (pause != null) {
+            text.append(line("cursor", PAUSE_CURSOR + encode(pause.by(), MAX_USER_LENGTH), pause.since()));
+            text.append(pause.isIgnored() ? "" : line("paused"));
+        }
+        if (!notes.lastDuration().isZero()) {
+            text.append(line("duration", notes.lastDuration().toMillis()));
+        }
+        Optional.ofNullable(notes.lastSkip()).ifPresent(run -> text.append("skipped " + format(run)));
+        Optional.ofNullable(notes.unlistedSkips()).ifPresent(run -> text.append("unlisted " + format(run)));
+        return text.toString();
     }
 
     /** Parses a stored state. A corrupt state is treated as empty, so that the job keeps running. */
@@ -65,7 +91,15 @@ final class JobFormat {
     private static JobState parseState(Map<String, List<String[]>> lines) {
         String[] job = findFirstLine(lines, "job").orElseThrow();
         Map<String, Instant> cursors = new HashMap<>();
-        lines.getOrDefault("cursor", List.of()).forEach(fields -> cursors.put(fields[1], parseTime(fields[2])));
+        Pause pause = null;
+        for (String[] fields : lines.getOrDefault("cursor", List.of())) {
+            if (fields[1].startsWith(PAUSE_CURSOR)) {
+                String by = decode(fields[1].substring(PAUSE_CURSOR.length()));
+                pause = new Pause(by, parseTime(fields[2]), !lines.containsKey("paused"));
+            } else {
+                cursors.put(fields[1], parseTime(fields[2]));
+            }
+        }
         return new JobState(
                 cursors,
                 parseTime(job[1]),
@@ -75,7 +109,20 @@ final class JobFormat {
                 Integer.parseInt(job[3]),
                 Boolean.parseBoolean(job[4]),
                 parseTime(job[5]),
-                parseTime(job[6]));
+                parseTime(job[6]),
+                new JobNotes(
+                        pause,
+                        findFirstLine(lines, "duration")
+                                .map(fields -> parseDuration(fields[1]))
+                                .orElse(Duration.ZERO),
+                        findRun(lines, "skipped"),
+                        findRun(lines, "unlisted")));
+    }
+
+    private static @Nullable JobRun findRun(Map<String, List<String[]>> lines, String kind) {
+        return findFirstLine(lines, kind)
+                .flatMap(fields -> parseRun(Arrays.copyOfRange(fields, 1, fields.length)))
+                .orElse(null);
     }
 
     private static Optional<String[]> findFirstLine(Map<String, List<String[]>> lines, String kind) {
@@ -107,14 +154,26 @@ final class JobFormat {
                 parseDuration(fields[6]));
     }
 
+    /** A message takes the room that the other fields leave in the line. */
     static String format(JobRun run) {
-        return line(
+        String line = line(
                 run.outcome(),
                 formatTick(run.tick()),
                 toField(run.instance(), MAX_INSTANCE_LENGTH),
                 run.startedAt(),
                 run.duration().toMillis(),
                 toField(Objects.requireNonNullElse(run.failure(), ""), MAX_FAILURE_LENGTH));
+        String fields = line.substring(0, line.length() - 1);
+        if (run.skip() != null) {
+            return line(fields, "", run.skip().reason(), run.skip().ticks());
+        }
+        return run.message() == null
+                ? line
+                : line(fields, encode(run.message(), MAX_HISTORY_LINE_LENGTH - line.length() - 1));
+    }
+
+    static String format(List<JobRun> runs) {
+        return runs.stream().map(JobFormat::format).collect(Collectors.joining());
     }
 
     /**
@@ -137,10 +196,40 @@ final class JobFormat {
                     parseTime(fields[5]),
                     parseDuration(fields[6]),
                     JobRun.Outcome.valueOf(fields[0]),
-                    fields[7].isEmpty() ? null : fields[7]));
+                    fields[7].isEmpty() ? null : fields[7],
+                    fields.length > 8 && !fields[8].isEmpty() ? decode(fields[8]) : null,
+                    fields.length > 10 ? parseSkip(fields[9], fields[10]) : null));
         } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
             return Optional.empty();
         }
+    }
+
+    /** Returns null for the fields of a later release. */
+    private static JobRun.@Nullable Skip parseSkip(String reason, String ticks) {
+        return Arrays.stream(JobRun.SkipReason.values())
+                .filter(known -> known.name().equals(reason))
+                .map(known -> new JobRun.Skip(known, Integer.parseInt(ticks)))
+                .findAny()
+                .orElse(null);
+    }
+
+    /** Converts the beginning of any text to a single field, which {@link #decode} restores. */
+    private static String encode(String text, int maxLength) {
+        StringBuilder field = new StringBuilder();
+        for (int character : text.codePoints().limit(Math.max(0, maxLength)).toArray()) {
+            String plain = Character.toString(character);
+            boolean isSafe = character > ' ' && character <= '~' && character != '%' && character != '+';
+            String encoded = isSafe ? plain : URLEncoder.encode(plain, StandardCharsets.UTF_8);
+            if (field.length() + encoded.length() > maxLength) {
+                break;
+            }
+            field.append(encoded);
+        }
+        return field.toString();
+    }
+
+    private static String decode(String field) {
+        return URLDecoder.decode(field, StandardCharsets.UTF_8);
     }
 
     private static String formatTick(JobTick tick) {

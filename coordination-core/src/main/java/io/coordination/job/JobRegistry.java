@@ -1,6 +1,8 @@
 package io.coordination.job;
 
 import io.coordination.Internal;
+import io.coordination.job.internal.JobIdentity;
+import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Scheduler;
@@ -9,12 +11,14 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +49,11 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     private final JobWorker worker;
+    final JobPauses pauses;
     private final Supplier<JobStore> storeSupplier;
     private final String instance;
     private final Supplier<String> ownerIdGenerator;
     private final ThreadLocal<JobTick> currentTick = new ThreadLocal<>();
-    private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
     /**
      * Creates a registry. It uses neither the store nor a thread until the first job is added.
@@ -67,6 +71,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
             TimeSource time,
             Scheduler scheduler) {
         this.worker = new JobWorker(executor, time, scheduler);
+        this.pauses = new JobPauses(worker);
         this.storeSupplier = storeSupplier;
         this.instance = instance;
         this.ownerIdGenerator = ownerIdGenerator;
@@ -79,17 +84,28 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
      */
     public Registration add(
             String job, JobSettings settings, Schedule schedule, Duration initialDelay, Consumer<Firing> dispatcher) {
+        return add(JobIdentity.of(job), settings, schedule, initialDelay, dispatcher);
+    }
+
+    /** Like the variant with a name, for a job that may be stored under two names. */
+    public Registration add(
+            JobIdentity identity,
+            JobSettings settings,
+            Schedule schedule,
+            Duration initialDelay,
+            Consumer<Firing> dispatcher) {
+        String job = identity.defaultName();
         worker.open(storeSupplier);
         Registration registration = worker.withLock(now -> {
             JobStateMachine stateMachine = worker.jobs.computeIfAbsent(
-                    job, name -> new JobStateMachine(name, settings, ownerIdGenerator.get(), instance));
-            Timetable.Entry entry = stateMachine.timetable.add(
-                    schedule, now.nanos() + initialDelay.toNanos(), () -> fire(stateMachine, dispatcher));
+                    job, name -> new JobStateMachine(identity, settings, ownerIdGenerator.get(), instance));
+            Timetable.Entry entry = stateMachine.add(
+                    settings, schedule, now.nanos() + initialDelay.toNanos(), () -> fire(stateMachine, dispatcher));
             stateMachine.refresh(now);
             return () -> worker.update(cancelTime -> stateMachine.timetable.remove(entry));
         });
         worker.update(now -> {});
-        listeners.forEach(listener -> listener.accept(job));
+        worker.nameListeners.forEach(listener -> listener.accept(job));
         return registration;
     }
 
@@ -99,7 +115,10 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
             dispatcher.accept(firing);
         } catch (RuntimeException rejected) {
             log.atLevel(worker.isStopped() ? Level.DEBUG : Level.WARN)
-                    .log("The scheduler rejected the job {}, which will be retried: {}", job.name, rejected.toString());
+                    .log(
+                            "The scheduler rejected the job {}, which will be retried: {}",
+                            job.name(),
+                            rejected.toString());
             var unused = firing.end(JobCallResult.NotRun.DECLINED);
         }
     }
@@ -155,13 +174,33 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
 
     @Override
     public List<String> names() {
-        return worker.withLock(now -> worker.jobs.keySet().stream()
-                .filter(job -> find(job).isPresent())
+        return worker.withLock(now -> worker.jobs.values().stream()
+                .filter(job -> !job.timetable.isEmpty())
+                .map(JobStateMachine::name)
+                .sorted()
                 .toList());
     }
 
+    /** Finds a job by its name, or by its default name. */
     private Optional<JobStateMachine> find(String job) {
-        return Optional.ofNullable(worker.jobs.get(job)).filter(stateMachine -> !stateMachine.timetable.isEmpty());
+        return Optional.ofNullable(worker.jobs.get(job))
+                .or(() -> worker.jobs.values().stream()
+                        .filter(stateMachine -> stateMachine.name().equals(job))
+                        .findAny())
+                .filter(stateMachine -> !stateMachine.timetable.isEmpty());
+    }
+
+    /** {@return whether a job of this instance takes the given lock} */
+    public boolean hasJobWithLock(String lock) {
+        return worker.withLock(now -> worker.jobs.values().stream()
+                .anyMatch(job -> !job.timetable.isEmpty()
+                        && job.rowChoice.identity.lock().equals(lock)));
+    }
+
+    JobStateMachine require(String job) {
+        return worker.withLock(now -> find(job))
+                .orElseThrow(() -> new IllegalArgumentException("The instance " + instance + " has no job \""
+                        + LogText.of(job) + "\". Use a name that ScheduledJobs.names() returns."));
     }
 
     @Override
@@ -176,8 +215,8 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
                 names.isEmpty() ? Map.of() : worker.store().read(names).rows();
         return worker.withLock(now -> names.stream()
                 .flatMap(job -> find(job).stream())
-                .map(stateMachine ->
-                        stateMachine.status(JobFormat.parseState(stateMachine.name, rows.get(stateMachine.name)), now))
+                .map(stateMachine -> stateMachine.status(
+                        JobFormat.parseState(stateMachine.name(), rows.get(stateMachine.name())), now))
                 .toList());
     }
 
@@ -192,10 +231,44 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
 
     @Override
     public void runNow(String job) {
-        worker.update(now -> find(job)
-                .orElseThrow(() -> new IllegalArgumentException("The instance " + instance + " has no job \""
-                        + LogText.of(job) + "\". Use a name that ScheduledJobs.names() returns."))
-                .requestManualRun(now));
+        JobStateMachine stateMachine = require(job);
+        if (worker.withLock(now -> stateMachine.state().isPaused()) && isPausedInStore(stateMachine)) {
+            throw new IllegalStateException("The job " + stateMachine.name() + " is paused. Resume it first.");
+        }
+        worker.update(stateMachine::requestManualRun);
+    }
+
+    /** Another instance may just have resumed the job. */
+    private boolean isPausedInStore(JobStateMachine job) {
+        String name = job.name();
+        return JobFormat.parseState(
+                        name, worker.store().read(List.of(name)).rows().get(name))
+                .isPaused();
+    }
+
+    @Override
+    public void pause(String job) {
+        pause(job, instance);
+    }
+
+    @Override
+    public void pause(String job, String by) {
+        Duration untilRunHasBegun = pauses.pause(require(job), Objects.requireNonNull(by, "by"));
+        try {
+            TimeUnit.MILLISECONDS.sleep(untilRunHasBegun.toMillis());
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+        }
+    }
+
+    @Override
+    public void resume(String job) {
+        pauses.resume(require(job));
+    }
+
+    /** Notifies the listener of the ticks whose skipping this instance has recorded. It must not block or throw. */
+    public void addSkipListener(BiConsumer<String, JobRun.Skip> listener) {
+        worker.skipListeners.add(listener);
     }
 
     @Override
@@ -207,7 +280,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
 
     @Override
     public void addJobListener(Consumer<String> listener) {
-        listeners.add(listener);
+        worker.nameListeners.add(listener);
         names().forEach(listener);
     }
 }

@@ -1,5 +1,6 @@
 package io.coordination.job;
 
+import io.coordination.Pause;
 import io.coordination.job.JobRun.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored state of a job, and its transitions. Immutable. A time that has never been set is {@link Instant#EPOCH}.
  *
- * @param cursors for each schedule, the time after which its next {@linkplain JobTick tick} is looked up
+ * @param cursors for each schedule, the time after which its next {@linkplain JobTick tick} is looked up. Also has
+ *     the marks of {@link RowChoice}
  * @param lastCronTick the time up to which all cron ticks are consumed, so that two schedules with a common time cause
  *     only one run
  * @param running the run in progress
@@ -28,24 +30,43 @@ record JobState(
         int failures,
         boolean wasSkipped,
         Instant heldUntil,
-        Instant staleLockUntil) {
+        Instant staleLockUntil,
+        JobNotes notes) {
 
-    static final JobState EMPTY =
-            new JobState(Map.of(), Instant.EPOCH, null, null, Instant.EPOCH, 0, false, Instant.EPOCH, Instant.EPOCH);
+    static final JobState EMPTY = new JobState(
+            Map.of(), Instant.EPOCH, null, null, Instant.EPOCH, 0, false, Instant.EPOCH, Instant.EPOCH, JobNotes.EMPTY);
 
     JobState withCursors(Map<String, Instant> value, Instant cronTick) {
         return new JobState(
-                value, cronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, staleLockUntil);
+                value, cronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, staleLockUntil, notes);
     }
 
     JobState withRunning(@Nullable Claim value) {
         return new JobState(
-                cursors, lastCronTick, value, crashed, lastSuccess, failures, wasSkipped, heldUntil, staleLockUntil);
+                cursors,
+                lastCronTick,
+                value,
+                crashed,
+                lastSuccess,
+                failures,
+                wasSkipped,
+                heldUntil,
+                staleLockUntil,
+                notes);
     }
 
     JobState withHeldUntil(Instant value) {
         return new JobState(
-                cursors, lastCronTick, running, crashed, lastSuccess, failures, wasSkipped, value, staleLockUntil);
+                cursors,
+                lastCronTick,
+                running,
+                crashed,
+                lastSuccess,
+                failures,
+                wasSkipped,
+                value,
+                staleLockUntil,
+                notes);
     }
 
     JobState withStaleLockUntil(Instant until) {
@@ -58,7 +79,35 @@ record JobState(
                 failures,
                 wasSkipped,
                 heldUntil,
-                ClockReading.later(staleLockUntil, until));
+                ClockReading.later(staleLockUntil, until),
+                notes);
+    }
+
+    JobState withNotes(JobNotes value) {
+        return new JobState(
+                cursors,
+                lastCronTick,
+                running,
+                crashed,
+                lastSuccess,
+                failures,
+                wasSkipped,
+                heldUntil,
+                staleLockUntil,
+                value);
+    }
+
+    JobState withPause(@Nullable Pause pause) {
+        return withNotes(notes.withPause(pause));
+    }
+
+    boolean isPaused() {
+        return notes.pause() != null;
+    }
+
+    boolean runsLong(ClockReading now) {
+        return running != null
+                && running.startedAt().plus(notes.unusualDuration()).isBefore(now.time());
     }
 
     /** Returns the tick to retry, or null if there is none. */
@@ -93,7 +142,8 @@ record JobState(
                 outcome == Outcome.SUCCEEDED ? 0 : newFailures,
                 outcome == Outcome.SKIPPED,
                 heldUntil,
-                staleLockUntil);
+                staleLockUntil,
+                outcome == Outcome.SUCCEEDED ? notes.withLastDuration(run.duration()) : notes);
     }
 
     private JobState withCursorAdvanced(Claim claim, JobRun run, JobSettings settings) {

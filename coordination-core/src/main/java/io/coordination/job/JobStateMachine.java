@@ -2,13 +2,17 @@ package io.coordination.job;
 
 import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.job.JobRun.Outcome;
+import io.coordination.job.JobRun.SkipReason;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Row;
 import io.coordination.job.Timetable.DueTick;
+import io.coordination.job.internal.JobIdentity;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,16 +51,17 @@ final class JobStateMachine {
         RUNNING
     }
 
-    final String name;
     final String owner;
-    final Timetable timetable;
-
-    private final JobSettings settings;
+    final Timetable timetable = new Timetable();
+    final RowChoice rowChoice;
+    final SkippedTicks skippedTicks;
+    final JobWarnings warnings = new JobWarnings();
     private final String instance;
-    private final JobView view;
     private final long heartbeatIntervalNanos;
     private final Backoff backoff;
 
+    private JobSettings settings;
+    private volatile JobView view;
     private Phase phase = Phase.IDLE;
 
     /** The local run. Retained after the RUNNING phase until its end has been stored. */
@@ -71,18 +76,42 @@ final class JobStateMachine {
     private boolean isStoreUnavailable;
     private @Nullable Long requestedAt;
 
-    JobStateMachine(String name, JobSettings settings, String owner, String instance) {
-        this.name = name;
+    JobStateMachine(JobIdentity identity, JobSettings settings, String owner, String instance) {
+        this.rowChoice = new RowChoice(identity);
         this.settings = settings;
         this.owner = owner;
         this.instance = instance;
-        this.timetable = new Timetable(settings.catchUp());
-        this.view = new JobView(name, settings.lease());
+        this.skippedTicks = new SkippedTicks(timetable, instance);
+        this.view = new JobView(identity.defaultName(), settings.lease());
         this.heartbeatIntervalNanos = settings.lease().toNanos() / 3;
         this.backoff = new Backoff(heartbeatIntervalNanos);
     }
 
+    /** Returns the name of the job, which is the name of its row. */
+    String name() {
+        return view.job;
+    }
+
+    /** Adds a schedule. The settings apply if it is the only one. */
+    Timetable.Entry add(JobSettings newSettings, Schedule schedule, long startsAt, Runnable dispatcher) {
+        settings = timetable.isEmpty() ? newSettings : settings;
+        timetable.setCatchUp(settings.catchUp());
+        rowChoice.reconsider();
+        return timetable.add(schedule, startsAt, dispatcher);
+    }
+
     // ---- Worker steps
+
+    /** A run always ends in the row in which it began. */
+    void chooseRow(List<String> requested, Map<String, Row> rows, ClockReading now) {
+        String chosen = localRun == null
+                ? rowChoice.chooseIfDue(requested, rows, timetable).orElse(name())
+                : name();
+        if (!chosen.equals(name())) {
+            view = new JobView(chosen, settings.lease());
+            refresh(now);
+        }
+    }
 
     /** Returns the time of the next {@link #step} on the monotonic clock. */
     long nextStepAt() {
@@ -112,13 +141,16 @@ final class JobStateMachine {
     void onRead(@Nullable Row row, ClockReading now) {
         view.onRead(row, now);
         timetable.capMissedUntil(now.time());
+        warnings.checkPause(name(), view.state());
         isFresh = true;
         isStoreUnavailable = false;
+        skippedTicks.onVersionStored(row == null ? 0 : row.version());
     }
 
     void onWriteResult(Change change, boolean isWritten, ClockReading now) {
         if (isWritten) {
             view.onRead(change.next(), now);
+            skippedTicks.onVersionStored(change.next().version());
         }
         isFresh = isWritten;
         if (!isWritten || phase != Phase.RUNNING) {
@@ -128,14 +160,24 @@ final class JobStateMachine {
 
     @Nullable
     Effect step(ClockReading now) {
-        JobState state = view.state();
+        Effect effect = nextEffect(view.state(), now);
+        if (effect == null && localRun == null) {
+            warnings.checkOverdue(name(), view.state(), timetable.isOverdue(view.state(), now));
+        }
+        return effect;
+    }
+
+    private @Nullable Effect nextEffect(JobState state, ClockReading now) {
         LocalRun run = localRun;
         if (run != null && !run.hasEnded()) {
             return sendHeartbeat(run, state, now);
         }
         nextStepAt = Alarm.NEVER;
         if (run != null && run.isUnrecordedIn(state)) {
-            return write(run.recordEndIn(state, now), run.historyLine(state), now);
+            return writeEnd(state, run.recordEndIn(state, now), run.result(), now);
+        }
+        if (run != null && run.hasRun()) {
+            skippedTicks.noteObstacle(SkipReason.STILL_RUNNING, now);
         }
         localRun = null;
         isFresh = false;
@@ -145,8 +187,20 @@ final class JobStateMachine {
         if (state.running() != null) {
             return checkRunningClaim(state.running(), state, now);
         }
-        JobState prepared = timetable.prepareState(state, now);
-        return prepared.equals(state) ? dispatchIfDue(state, now) : write(prepared, "", now);
+        JobState prepared = view.withLostPause(rowChoice.withMark(timetable.prepareState(state, now), now));
+        if (!prepared.equals(state)) {
+            return write(prepared, "", now);
+        }
+        return state.isPaused() ? awaitResume(state, now) : dispatchIfDue(state, now);
+    }
+
+    private @Nullable Effect awaitResume(JobState state, ClockReading now) {
+        if (requestedAt != null) {
+            log.warn("The requested run of the job {} was not started, because the job is paused.", name());
+            requestedAt = null;
+        }
+        nextStepAt = Math.min(now.nanos() + heartbeatIntervalNanos, now.nanosAt(timetable.next(state, now)));
+        return null;
     }
 
     /**
@@ -155,6 +209,7 @@ final class JobStateMachine {
      */
     private @Nullable Effect sendHeartbeat(LocalRun run, JobState state, ClockReading now) {
         nextStepAt = now.nanos() + heartbeatIntervalNanos;
+        warnings.checkDuration(name(), state, run.claim, now);
         if (run.isSendingHeartbeats(now)
                 && run.claim.isSameAs(state.running() == null ? state.crashed() : state.running())) {
             return write(state.withRunning(run.claim), "", now);
@@ -169,17 +224,19 @@ final class JobStateMachine {
             // The claim was stored, but this instance did not receive the confirmation in time
             return write(withStaleLock.withRunning(null), "", now);
         }
-        if (view.isUnchangedForFullLease()) {
+        skippedTicks.noteObstacle(SkipReason.STILL_RUNNING, now);
+        if (view.nanosUntilStale() <= 0) {
             log.warn(
                     "The instance {} stopped responding while running the job {}. The run counts as crashed.",
                     running.instance(),
-                    name);
+                    name());
             JobRun crash = running.toJobRun(now.time(), Outcome.CRASHED, null);
             // An instance that is only paused may still acquire the lock and run the job
             withStaleLock = withStaleLock.withStaleLockUntil(now.time().plus(running.maximumHold()));
-            return write(withStaleLock.withRunEnded(running, crash, settings), JobFormat.format(crash), now);
+            return writeEnd(state, withStaleLock.withRunEnded(running, crash, settings), crash, now);
         }
-        nextStepAt = Math.min(now.nanos() + heartbeatIntervalNanos, now.nanosAt(timetable.next(state, now)));
+        long nextCheckAt = now.nanos() + Math.min(heartbeatIntervalNanos, view.nanosUntilStale());
+        nextStepAt = Math.min(nextCheckAt, now.nanosAt(timetable.next(state, now)));
         return null;
     }
 
@@ -193,13 +250,14 @@ final class JobStateMachine {
         } else {
             phase = Phase.DISPATCHED;
             nextStepAt = Alarm.NEVER;
+            skippedTicks.onDispatch(state, now);
             return new Dispatch(timetable.dispatcher(dueTick));
         }
         return null;
     }
 
     private @Nullable DueTick dueTick(JobState state, ClockReading now) {
-        if (state.running() != null || timetable.isEmpty()) {
+        if (state.running() != null || timetable.isEmpty() || state.isPaused()) {
             return null;
         }
         JobTick retry = isStoreUnavailable ? null : state.tickToRetry(settings);
@@ -213,6 +271,17 @@ final class JobStateMachine {
 
     private Write write(JobState next, String history, ClockReading now) {
         return new Write(view.createChange(next, history, now));
+    }
+
+    /** @param run null if the claim is withdrawn, and its tick remains due */
+    private Write writeEnd(JobState before, JobState after, @Nullable JobRun run, ClockReading now) {
+        if (run == null) {
+            return write(after, "", now);
+        }
+        SkippedTicks.Recording recording = skippedTicks.recordEnd(before, after, run, now);
+        Write write = write(recording.state(), JobFormat.format(recording.history()), now);
+        skippedTicks.onWrite(recording, write.change().next().version());
+        return write;
     }
 
     /** Called when the store did not respond to a read or write. */
@@ -241,6 +310,7 @@ final class JobStateMachine {
 
     private void recordOutage(ClockReading now) {
         view.onStoreUnreachable();
+        skippedTicks.noteObstacle(SkipReason.STORE_UNAVAILABLE, now);
         isFresh = false;
         isStoreUnavailable = true;
         nextStepAt = now.nanos() + Math.min(MAX_OUTAGE_PAUSE_NANOS, heartbeatIntervalNanos / 3);
@@ -253,7 +323,7 @@ final class JobStateMachine {
             log.warn(
                     "The job {} was skipped at {}: the store is not responding."
                             + " Set catchUp to run such ticks later.",
-                    name,
+                    name(),
                     skipped);
         }
     }
@@ -276,8 +346,11 @@ final class JobStateMachine {
             return null;
         }
         phase = Phase.CLAIMING;
-        Claim claim = new Claim(
-                owner, ++claimCount, dueTick.schedule(), dueTick.tick(), instance, now.time(), hold.maximum());
+        skippedTicks.onClaim(now);
+        boolean isUnlimited = hold.maximum().compareTo(Schedule.MAX_INTERVAL) >= 0;
+        Duration expected = isUnlimited ? view.state().notes().unusualDuration() : hold.maximum();
+        Claim claim =
+                new Claim(owner, ++claimCount, dueTick.schedule(), dueTick.tick(), instance, now.time(), expected);
         localRun = new LocalRun(claim, settings, hold, now);
         return view.createChange(view.state().withRunning(claim), "", now);
     }
@@ -339,7 +412,7 @@ final class JobStateMachine {
             log.warn(
                     "The requested run of the job {} was not started, because this instance does not currently"
                             + " run that job.",
-                    name);
+                    name());
             requestedAt = null;
         }
         timetable.markMissedUntil(now.time());
@@ -363,9 +436,11 @@ final class JobStateMachine {
     void onLockNotAcquired(JobCallResult reason, @Nullable String storeWarning, ClockReading now) {
         LocalRun run = finish(now);
         if (reason == NotRun.LOCK_BUSY && (storeWarning != null || run.isSkippedByBusyLock(view.state(), now))) {
-            run.end(Outcome.SKIPPED, null, now);
+            run.skip(view.state(), now);
             return;
         }
+        skippedTicks.noteObstacle(
+                reason == NotRun.LOCK_BUSY ? SkipReason.LOCK_BUSY : SkipReason.STORE_UNAVAILABLE, now);
         if (reason != NotRun.LOCK_BUSY) {
             timetable.markMissedUntil(now.time().minus(OUTAGE_GRACE_PERIOD));
         }
@@ -411,16 +486,6 @@ final class JobStateMachine {
     }
 
     JobStatus status(JobState state, ClockReading now) {
-        DueTick dueTick = dueTick(state, now);
-        Instant next =
-                dueTick == null ? timetable.next(state, now) : dueTick.tick().time();
-        return new JobStatus(
-                name,
-                timetable.descriptions(),
-                state.running() == null ? null : state.running().toJobRun(now.time(), Outcome.RUNNING, null),
-                next.equals(Instant.MAX) ? null : next,
-                state.lastSuccess().equals(Instant.EPOCH) ? null : state.lastSuccess(),
-                state.failures(),
-                timetable.isOverdue(state, now));
+        return JobStatus.of(name(), timetable, state, dueTick(state, now), now);
     }
 }

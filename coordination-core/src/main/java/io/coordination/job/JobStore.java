@@ -66,4 +66,9 @@ public interface JobStore {
     default @Nullable String warning() {
         return null;
     }
+
+    /** {@return whether the rows survive when all instances stop} */
+    default boolean isPersistent() {
+        return true;
+    }
 }

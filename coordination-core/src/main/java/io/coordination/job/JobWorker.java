@@ -20,11 +20,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,7 +51,11 @@ final class JobWorker {
         }
     }
 
+    /** The jobs by their default names. */
     final Map<String, JobStateMachine> jobs = new TreeMap<>();
+
+    final List<Consumer<String>> nameListeners = new CopyOnWriteArrayList<>();
+    final List<BiConsumer<String, JobRun.Skip>> skipListeners = new CopyOnWriteArrayList<>();
     final StoreClock clock;
 
     private final TimeSource time;
@@ -151,7 +158,10 @@ final class JobWorker {
     private List<DueJob> dueJobs(ClockReading now) {
         if (nextRefreshAt <= now.nanos()) {
             nextRefreshAt = now.nanos() + REFRESH_INTERVAL_NANOS;
-            jobs.values().forEach(job -> job.refresh(now));
+            for (JobStateMachine job : jobs.values()) {
+                job.rowChoice.reconsider();
+                job.refresh(now);
+            }
         }
         // Each instance processes its jobs in its own random order, to reduce contention for the same job
         return activeJobs()
@@ -171,29 +181,70 @@ final class JobWorker {
 
     /** Reads the rows of the given jobs. Returns whether the store responded. */
     private boolean read(List<DueJob> unread, List<DueJob> dueJobs, List<Runnable> callbacks) {
-        long sentAt = time.nanos();
+        Map<JobStateMachine, List<String>> requested = withLock(now -> unread.stream()
+                .collect(Collectors.toMap(DueJob::job, dueJob -> dueJob.job.rowChoice.rowsToRead(dueJob.job.name()))));
         Rows response;
         try {
-            response =
-                    store().read(unread.stream().map(dueJob -> dueJob.job.name).toList());
+            response = read(requested);
         } catch (RuntimeException failure) {
             onStoreFailure(dueJobs, failure, callbacks);
             return false;
         }
         outage.onSuccess();
         synchronized (this) {
-            clock.update(response.now(), sentAt, time.nanos());
             ClockReading now = clock.at(time.nanos());
             unread.stream()
                     .filter(DueJob::isCurrent)
-                    .forEach(dueJob -> dueJob.job.onRead(response.rows().get(dueJob.job.name), now));
+                    .filter(dueJob ->
+                            requested.getOrDefault(dueJob.job, List.of()).contains(dueJob.job.name()))
+                    .forEach(dueJob -> dueJob.job.onRead(response.rows().get(dueJob.job.name()), now));
         }
         return true;
+    }
+
+    /** Reads the given rows of each job, corrects the clock, and lets the jobs choose their rows. Blocks. */
+    Rows read(Map<JobStateMachine, List<String>> requested) {
+        long sentAt = time.nanos();
+        Rows response = store().read(requested.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .sorted()
+                .toList());
+        List<String> newNames = new ArrayList<>();
+        synchronized (this) {
+            clock.update(response.now(), sentAt, time.nanos());
+            ClockReading now = clock.at(time.nanos());
+            requested.forEach((job, names) -> {
+                String previousName = job.name();
+                job.chooseRow(names, response.rows(), now);
+                if (!job.name().equals(previousName)) {
+                    newNames.add(job.name());
+                }
+            });
+        }
+        newNames.forEach(name -> nameListeners.forEach(listener -> listener.accept(name)));
+        return response;
+    }
+
+    /**
+     * Logs and counts ticks whose skipping is stored. Instances that do not share their jobs cannot tell whether another
+     * one has run a tick. The caller must hold the monitor, and then run the callbacks.
+     */
+    void reportSkips(JobStateMachine job, List<JobRun> skips, List<Runnable> callbacks, ClockReading now) {
+        String name = job.name();
+        for (JobRun series : skips) {
+            JobRun.Skip skip = Objects.requireNonNull(series.skip());
+            if (store().warning() == null || skip.reason() == JobRun.SkipReason.NO_THREAD) {
+                job.warnings.onSkipped(name, series.tick(), skip, now);
+                callbacks.add(() -> skipListeners.forEach(listener -> listener.accept(name, skip)));
+            }
+        }
     }
 
     private Map<DueJob, Change> step(List<DueJob> dueJobs, List<Runnable> callbacks, ClockReading now) {
         Map<DueJob, Change> changes = new LinkedHashMap<>();
         for (DueJob dueJob : dueJobs) {
+            reportSkips(dueJob.job, dueJob.job.skippedTicks.takeStored(), callbacks, now);
             Effect effect = dueJob.isCurrent() && !dueJob.job.needsRead() ? dueJob.job.step(now) : null;
             if (effect instanceof JobStateMachine.Write write) {
                 changes.put(dueJob, write.change());
@@ -219,6 +270,7 @@ final class JobWorker {
             changes.forEach((dueJob, change) -> {
                 if (dueJob.isCurrent()) {
                     dueJob.job.onWriteResult(change, written.contains(change.job()), now);
+                    reportSkips(dueJob.job, dueJob.job.skippedTicks.takeStored(), callbacks, now);
                 }
             });
         }

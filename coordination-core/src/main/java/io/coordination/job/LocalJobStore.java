@@ -49,6 +49,11 @@ public final class LocalJobStore implements JobStore {
     }
 
     @Override
+    public boolean isPersistent() {
+        return false;
+    }
+
+    @Override
     public Rows read(List<String> jobs) {
         return new Rows(Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS), select(rows, jobs));
     }

@@ -1,7 +1,9 @@
 package io.coordination.job;
 
 import io.coordination.job.JobRun.Outcome;
+import io.coordination.job.JobRun.SkipReason;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,16 +38,28 @@ final class LocalRun {
 
     void end(Outcome outcome, @Nullable Throwable failure, ClockReading now) {
         Instant end = claim.startedAt().plusMillis((now.nanos() - startedAt) / 1_000_000);
-        result = claim.toJobRun(
-                end, outcome, failure == null ? null : failure.getClass().getName());
+        result = failure == null
+                ? claim.toJobRun(end, outcome, null)
+                : claim.toJobRun(end, outcome, failure.getClass().getName()).withMessage(failure.getMessage());
         mayHaveAcquiredLock = outcome != Outcome.SKIPPED;
         hasEnded = true;
+    }
+
+    /** Consumes the tick without running the job, because its lock is busy. */
+    void skip(JobState state, ClockReading now) {
+        end(Outcome.SKIPPED, null, now);
+        SkipReason reason = now.time().isBefore(state.heldUntil()) ? SkipReason.MINIMUM_HOLD : SkipReason.LOCK_BUSY;
+        result = Objects.requireNonNull(result).withSkip(reason, 1);
     }
 
     /** Releases the tick without running the job. */
     void withdraw(JobCallResult reason) {
         mayHaveAcquiredLock = reason != JobCallResult.NotRun.LOCK_BUSY;
         hasEnded = true;
+    }
+
+    boolean hasRun() {
+        return result != null && result.skip() == null;
     }
 
     boolean hasEnded() {
@@ -82,14 +96,9 @@ final class LocalRun {
         return mayHaveAcquiredLock ? next.withStaleLockUntil(now.time().plus(settings.lease())) : next;
     }
 
-    /** Returns the history line that accompanies {@link #recordEndIn}, or an empty string if there is none. */
-    String historyLine(JobState state) {
-        if (result == null) {
-            return "";
-        }
-        boolean isRepeatedSkip = result.outcome() == Outcome.SKIPPED
-                && state.wasSkipped()
-                && claim.tick().cause() != JobTick.Cause.MANUAL;
-        return isRepeatedSkip ? "" : JobFormat.format(result);
+    /** Returns null if the tick remains due. */
+    @Nullable
+    JobRun result() {
+        return result;
     }
 }

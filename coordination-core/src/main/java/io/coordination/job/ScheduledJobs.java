@@ -52,8 +52,37 @@ public interface ScheduledJobs {
      * {@code @LeaderOnly} job runs only if this instance is the leader.
      *
      * @throws IllegalArgumentException if this instance has no job with this name
+     * @throws IllegalStateException if the job is paused. If this instance has not seen the pause yet, it logs a warning
+     *     instead
      */
     void runNow(String job);
+
+    /** Like {@link #pause(String, String)}, in the name of this instance. */
+    default void pause(String job) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not delegate pause.");
+    }
+
+    /**
+     * Pauses a job on all instances until it is resumed. A run in progress continues, and no run begins after this
+     * method has returned. Blocks until the store has the pause, and for up to 2 s more if a run is just beginning.
+     * Pausing a paused job keeps the first pause.
+     *
+     * @param by who sets the pause, such as a user
+     * @throws IllegalArgumentException if this instance has no job with this name
+     * @throws IllegalStateException if the instances {@linkplain #warning() do not share their jobs}
+     * @throws RuntimeException if the store does not respond, in which case the job may be paused
+     */
+    default void pause(String job, String by) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not delegate pause.");
+    }
+
+    /**
+     * Ends the pause of a job, if it has one. The ticks of the pause are not caught up. Blocks and fails like {@link
+     * #pause(String, String)}.
+     */
+    default void resume(String job) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not delegate resume.");
+    }
 
     /**
      * {@return a warning, including the remedy, if the instances do not share their ticks and history} Does not block.

@@ -13,8 +13,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,9 @@ final class Timetable {
 
     private static final Duration OVERDUE_THRESHOLD = Duration.ofMinutes(1);
 
+    /** A job may have missed millions of ticks. */
+    private static final int MAX_COUNTED_TICKS = 1_000;
+
     /**
      * One schedule.
      *
@@ -45,24 +50,30 @@ final class Timetable {
     /** A tick that is due, with the id of its schedule. */
     record DueTick(String schedule, JobTick tick) {}
 
-    private final int catchUp;
     private final List<Entry> entries = new ArrayList<>();
     private final Set<String> storedCursorIds = new HashSet<>();
+
+    private int catchUp;
 
     /** Ticks up to this time were missed by this instance. */
     private Instant missedUntil = Instant.EPOCH;
 
-    Timetable(int catchUp) {
-        this.catchUp = catchUp;
+    void setCatchUp(int value) {
+        catchUp = value;
+    }
+
+    static String checksum(String text) {
+        CRC32 checksum = new CRC32();
+        checksum.update(text.getBytes(StandardCharsets.UTF_8));
+        return Long.toHexString(checksum.getValue());
     }
 
     Entry add(Schedule schedule, long startsAt, Runnable dispatcher) {
-        CRC32 checksum = new CRC32();
-        checksum.update(schedule.text().getBytes(StandardCharsets.UTF_8));
+
         String kind = schedule instanceof Cron
                 ? Claim.CRON
                 : schedule instanceof FixedRate ? Claim.FIXED_RATE : Claim.FIXED_DELAY;
-        String id = kind + Long.toHexString(checksum.getValue());
+        String id = kind + checksum(schedule.text());
         // Equal schedules may differ in their initial delays
         while (find(id).isPresent()) {
             id += "+";
@@ -78,6 +89,10 @@ final class Timetable {
 
     boolean isEmpty() {
         return entries.isEmpty();
+    }
+
+    boolean hasSchedule(String id) {
+        return find(id).isPresent();
     }
 
     List<String> descriptions() {
@@ -210,7 +225,8 @@ final class Timetable {
         Instant graceUntil =
                 running == null ? state.heldUntil() : running.startedAt().plus(running.maximumHold());
         Instant limit = now.time().minus(OVERDUE_THRESHOLD);
-        return graceUntil.isBefore(limit)
+        return !state.isPaused()
+                && graceUntil.isBefore(limit)
                 && entries.stream()
                         .anyMatch(entry -> ticks(entry, state, now)
                                 .firstAfter(
@@ -218,6 +234,54 @@ final class Timetable {
                                                 ? state.lastSuccess()
                                                 : running.tick().time())
                                 .isBefore(limit));
+    }
+
+    /** Returns the state in which no tick up to now is due or can be caught up. */
+    JobState withoutPastTicks(JobState state, ClockReading now) {
+        Map<String, Instant> cursors = new HashMap<>(state.cursors());
+        for (Entry entry : entries) {
+            for (Instant last : ticks(entry, state, now).latest(1, now.time())) {
+                cursors.put(
+                        entry.id,
+                        entry.schedule instanceof FixedDelay delay ? now.time().minus(delay.delay()) : last);
+            }
+        }
+        return state.withCursors(cursors, ClockReading.later(state.lastCronTick(), now.time()));
+    }
+
+    /**
+     * Returns the ticks that a change of the cursors passes over.
+     *
+     * @param claimed the times of the ticks that have a run
+     */
+    NavigableSet<Instant> passedTicks(JobState before, JobState after, List<Instant> claimed, ClockReading now) {
+        NavigableSet<Instant> passed = new TreeSet<>();
+        for (Entry entry : entries) {
+            if (entry.schedule instanceof FixedDelay) {
+                continue;
+            }
+            // A run serves the tick of its period, even if a new instance has moved the periods
+            long span = entry.schedule instanceof FixedRate rate ? rate.period().toMillis() : 1;
+            Instant last = ticks(entry, after, now).first().minusMillis(span);
+            TickSequence ticks = ticks(entry, before, now);
+            Stream.iterate(ticks.first(), tick -> !tick.isAfter(last), ticks::firstAfter)
+                    .filter(tick -> claimed.stream()
+                            .noneMatch(run -> !run.isBefore(tick) && run.isBefore(tick.plusMillis(span))))
+                    .limit(MAX_COUNTED_TICKS - passed.size())
+                    .filter(tick -> !isCronTickIn(after, tick, now))
+                    .forEachOrdered(passed::add);
+        }
+        return passed;
+    }
+
+    /** Another expression may have the same time, and still run it. */
+    private boolean isCronTickIn(JobState state, Instant time, ClockReading now) {
+        return entries.size() > 1
+                && entries.stream()
+                        .filter(entry -> entry.schedule instanceof Cron)
+                        .anyMatch(entry -> ticks(entry, state, now)
+                                .firstAfter(time.minusMillis(1))
+                                .equals(time));
     }
 
     /** Returns all ticks after the stored cursor, including missed ones. */

@@ -9,6 +9,7 @@ import io.coordination.operation.OperationRejectedException;
 import io.coordination.operation.Rollback;
 import io.coordination.operation.RollbackContext;
 import io.coordination.runtime.SanitizingLogger;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -23,6 +24,7 @@ final class DurableCall implements JournaledInterceptor {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
+    private static final Duration LOST_LOCK_WAIT = Duration.ofSeconds(1);
     private static final Fingerprint NO_FINGERPRINT = new Fingerprint("", "", portable -> false);
 
     private final InterceptedCall call;
@@ -220,8 +222,10 @@ final class DurableCall implements JournaledInterceptor {
         }
         String id = intent().id();
         RunningAttempt attempt = attempt();
-        String result = resultForRecovery(context.result());
-        attempt.updateState(state -> state.markForRollback(id, result));
+        markForRollback(context);
+        if (attempt.isLeftToRecovery) {
+            return;
+        }
         if (intent().hasRollback()) {
             try {
                 if (mayStillCommit && components.journal().isEnding(id)) {
@@ -245,6 +249,28 @@ final class DurableCall implements JournaledInterceptor {
         if (attempt.queryState(Attempt::hasNestedSteps)) {
             markUndone();
         }
+    }
+
+    /**
+     * The next holder of the lock undoes this attempt, but waits while the attempt is active in its own process. So this
+     * call must not queue behind that holder for long.
+     */
+    @Override
+    public Duration lostLockWait() {
+        return attempt().isLeftToRecovery ? Duration.ZERO : LOST_LOCK_WAIT;
+    }
+
+    @Override
+    public void leaveRollback(RollbackContext context) {
+        if (hasBegun()) {
+            markForRollback(context);
+            attempt().isLeftToRecovery = true;
+        }
+    }
+
+    private void markForRollback(RollbackContext context) {
+        String result = resultForRecovery(context.result());
+        attempt().updateState(state -> state.markForRollback(intent().id(), result));
     }
 
     private void runRollback(Rollback rollback, RollbackContext original) throws Exception {

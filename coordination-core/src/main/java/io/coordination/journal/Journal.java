@@ -177,7 +177,8 @@ public interface Journal {
     List<String> stuck(int maxResults);
 
     /**
-     * Deletes a batch of closed steps whose retention period has expired, and leases that expired long ago. Returns
+     * Deletes a batch of closed steps whose retention period has expired, leases that expired long ago, and, over
+     * several calls, end records whose steps are gone. Returns
      * whether more may remain.
      */
     boolean cleanUp();

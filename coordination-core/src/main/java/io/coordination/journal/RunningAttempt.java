@@ -46,6 +46,9 @@ final class RunningAttempt {
 
     private volatile String problem = "";
 
+    /** Whether a step was left to recovery. So are all earlier steps, because rollbacks must run in reverse order. */
+    volatile boolean isLeftToRecovery;
+
     final AttemptLocks locks;
 
     RunningAttempt(JournalContext context, Owner owner, DefinitionRegistry definitions, String operationId) {

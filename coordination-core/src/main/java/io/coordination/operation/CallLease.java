@@ -50,8 +50,12 @@ final class CallLease {
         return acquired;
     }
 
-    /** Returns the lease if it is still held, or acquires a new one if it was lost or released by the body. */
-    Lease acquireForRollback() throws InterruptedException {
+    /**
+     * Returns the lease if it is still held, or acquires a new one if it was lost or released by the body.
+     *
+     * @param maxWait the maximum wait for a new lease; null for the rollback timeout
+     */
+    Lease acquireForRollback(@Nullable Duration maxWait) throws InterruptedException {
         Lease current = heldLease;
         if (current != null && current.state() != LeaseState.LOST && current.state() != LeaseState.RELEASED) {
             return current;
@@ -61,11 +65,11 @@ final class CallLease {
             LockSets.closeAndEndMinimumHold(current);
             heldLease = null;
         }
-        return acquire(lockSet.withOptions(this::limitToRollbackTimeout));
+        Duration limit = maxWait == null ? options.rollbackTimeout() : maxWait;
+        return acquire(lockSet.withOptions(lockOptions -> limitWait(lockOptions, limit)));
     }
 
-    private LockOptions limitToRollbackTimeout(LockOptions lockOptions) {
-        Duration maxWait = options.rollbackTimeout();
+    private static LockOptions limitWait(LockOptions lockOptions, Duration maxWait) {
         Duration configuredWait = lockOptions.waitAtMost();
         return configuredWait != null && configuredWait.compareTo(maxWait) < 0
                 ? lockOptions

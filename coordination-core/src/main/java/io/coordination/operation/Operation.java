@@ -33,7 +33,7 @@ public final class Operation<T extends @Nullable Object> {
     private static final int MAX_NAME_LENGTH = 256;
 
     private final String name;
-    private final OperationBody<?> body;
+    final OperationBody<?> body;
     private final boolean isAsync;
     private final @Nullable String id;
     private final @Nullable String key;

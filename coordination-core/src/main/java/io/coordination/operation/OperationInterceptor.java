@@ -2,6 +2,7 @@ package io.coordination.operation;
 
 import io.coordination.Internal;
 import io.coordination.lock.LockOptions;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,17 @@ public interface OperationInterceptor {
     default void undo(Rollback rollback, RollbackContext context) throws Exception {
         rollback.undo(context);
     }
+
+    /**
+     * {@return the time for which a rollback waits for a lock that the operation has lost; null for the usual time} If
+     * the lock is still busy then, {@link #leaveRollback} is called instead of {@link #undo}.
+     */
+    default @Nullable Duration lostLockWait() {
+        return null;
+    }
+
+    /** Leaves the rollback to the next holder of the lock. */
+    default void leaveRollback(RollbackContext context) {}
 
     /** Called when an operation that has a rollback but no interceptor starts directly within this one. */
     default void onNestedOperation(String name) {}

@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.Internal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,18 @@ public record RollbackReport(
             @Nullable Throwable failure,
             @Nullable Operation<?> again) {
         this(id, name, attempts, took, timedOut, failure, again, false, null);
+    }
+
+    /**
+     * Runs the action once {@link #again} has succeeded.
+     *
+     * @hidden
+     */
+    @Internal
+    public void onRetrySucceeded(Runnable action) {
+        if (again != null && again.body instanceof RollbackRetry retry) {
+            Object unused = retry.success.thenRun(action);
+        }
     }
 
     /** Creates a report for a rollback that will not be retried. */

@@ -111,19 +111,12 @@ final class RollbackStack {
         return task().operation.interceptor() != null;
     }
 
-    @SuppressWarnings("try") // the scope is not referenced, only closed
     private Operation<?> createRetryOperation() {
         OperationTask task = task();
         Rollback rollback = Objects.requireNonNull(task.operation.rollback());
         RollbackContext context = Objects.requireNonNull(lastAttempt).context();
-        OperationSurroundings.Surrounding surrounding = task.surrounding;
-        Operation<Boolean> retry = Operation.of("repeated-rollback", operationContext -> {
-                    try (OperationSurroundings.Scope scope = surrounding.enter()) {
-                        rollback.undo(
-                                operationContext.lease().map(context::withLease).orElse(context));
-                    }
-                    return true;
-                })
+        Operation<Boolean> retry = Operation.of(
+                        "repeated-rollback", new RollbackRetry(rollback, context, task.surrounding))
                 .withTimeout(options().rollbackTimeout());
         for (OperationTask enclosing = task; enclosing != null; enclosing = enclosing.outer) {
             String key = enclosing.operation.key();

@@ -3,9 +3,11 @@ package io.coordination.operation;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.operation.OperationSurroundings.Scope;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -133,7 +135,7 @@ final class UserCodeInvocation {
                 hasStarted = true;
                 rollback.undo(context);
             } else {
-                undoUnderLease(lease.acquireForRollback(), rollback, context);
+                undoUnderLease(lease, interceptor, rollback, context);
             }
         } catch (Throwable failure) {
             thrown = failure;
@@ -166,7 +168,22 @@ final class UserCodeInvocation {
     }
 
     @SuppressWarnings("try") // the lease frame is only closed, never referenced
-    private void undoUnderLease(Lease lease, Rollback rollback, RollbackContext context) throws Exception {
+    private void undoUnderLease(
+            CallLease callLease, @Nullable OperationInterceptor interceptor, Rollback rollback, RollbackContext context)
+            throws Exception {
+        Duration maxWait = interceptor == null ? null : interceptor.lostLockWait();
+        Lease lease;
+        try {
+            lease = callLease.acquireForRollback(maxWait);
+        } catch (LockNotAcquiredException notAcquired) {
+            if (interceptor == null
+                    || maxWait == null
+                    || notAcquired.reason() != LockNotAcquiredException.Reason.BUSY) {
+                throw notAcquired;
+            }
+            interceptor.leaveRollback(context);
+            return;
+        }
         try (LeaseFrame frame = lease.enter()) {
             hasStarted = true;
             rollback.undo(context.withLease(lease));

@@ -91,6 +91,11 @@ public final class PeerJobStore implements JobStore {
     }
 
     @Override
+    public boolean isPersistent() {
+        return false;
+    }
+
+    @Override
     public Rows read(List<String> jobs) {
         Map<String, Row> rows = read(jobs, Kind.READ, StoredJob::row);
         return new Rows(now(), rows);

@@ -3,6 +3,7 @@ package io.coordination.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.coordination.Pause;
 import io.coordination.job.JobRun.Outcome;
 import io.coordination.job.JobStore.Row;
 import io.coordination.job.JobTick.Cause;
@@ -44,7 +45,16 @@ class JobFormatTests {
 
         assertThat(parseState(STORED_STATE))
                 .isEqualTo(new JobState(
-                        Map.of("c1f", at(6000)), at(1000), running, null, at(2000), 3, true, at(4000), at(5000)));
+                        Map.of("c1f", at(6000)),
+                        at(1000),
+                        running,
+                        null,
+                        at(2000),
+                        3,
+                        true,
+                        at(4000),
+                        at(5000),
+                        JobNotes.EMPTY));
         assertThat(JobFormat.parseHistory(STORED_RUN))
                 .containsExactly(new JobRun(
                         new JobTick(at(7000), Cause.MANUAL, 1),
@@ -60,7 +70,7 @@ class JobFormatTests {
         assertThat(parseState("paused true\n" + STORED_STATE.replace("\n", " more\n")))
                 .isEqualTo(parseState(STORED_STATE));
         assertThat(JobFormat.parseHistory(
-                        STORED_RUN.replace("FAILED", "POSTPONED") + STORED_RUN.replace("\n", " more\n")))
+                        STORED_RUN.replace("FAILED", "POSTPONED") + STORED_RUN.replace("\n", "  more more more\n")))
                 .isEqualTo(JobFormat.parseHistory(STORED_RUN));
     }
 
@@ -156,7 +166,14 @@ class JobFormatTests {
                 random.nextInt(1_000),
                 random.nextBoolean(),
                 randomTime(),
-                randomTime());
+                randomTime(),
+                new JobNotes(
+                        random.nextBoolean()
+                                ? new Pause("Zoë + 100% \n" + random.nextInt(), randomTime(), random.nextBoolean())
+                                : null,
+                        randomDuration(),
+                        random.nextBoolean() ? randomRun() : null,
+                        random.nextBoolean() ? randomRun() : null));
     }
 
     private Claim randomClaim() {
@@ -173,8 +190,22 @@ class JobFormatTests {
 
     private JobRun randomRun() {
         Outcome outcome = randomElement(Outcome.values());
-        return new JobRun(
+        JobRun run = new JobRun(
                 randomTick(), "node-b", randomTime(), randomDuration(), outcome, random.nextBoolean() ? "a.B$C" : null);
+        return outcome == Outcome.SKIPPED
+                ? run.withSkip(randomElement(JobRun.SkipReason.values()), random.nextInt(1, 1_000))
+                : run.withMessage(random.nextBoolean() ? "Grüße 😀\r\n1 + 1 = 100%" : null);
+    }
+
+    @Test
+    void longMessageLeavesRoomForTwentyRuns() {
+        JobRun run = new JobRun(randomTick(), "node-b", randomTime(), randomDuration(), Outcome.FAILED, "a.B")
+                .withMessage("é😀 x".repeat(1_000));
+
+        String line = JobFormat.format(run);
+
+        assertThat(line).hasSizeBetween(230, JobStore.HISTORY_LENGTH / 20).matches("[ -~]+\n");
+        assertThat(run.message()).startsWith(JobFormat.parseHistory(line).get(0).message());
     }
 
     private <T> T randomElement(T[] values) {

@@ -24,7 +24,7 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Advice order: outside {@link WithLock} and {@link AtomicOperation} on the same method, and therefore outside
  * {@code @Transactional}. The method must be synchronous: a return type of {@code CompletionStage}, {@code Mono} or
- * {@code Flux} fails application startup, as does an unknown group or a method that cannot be proxied. A suspending
+ * {@code Flux} fails application startup, as does a method that cannot be proxied. A suspending
  * Kotlin function or a {@code Flow} is supported, and is canceled instead of interrupted.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -36,7 +36,7 @@ public @interface LeaderOnly {
     @AliasFor("group")
     String value() default "";
 
-    /** {@return the group, one of {@code coordination.election.groups}} */
+    /** {@return the group} It has the default settings unless {@code coordination.election.groups} has others. */
     @AliasFor("value")
     String group() default "";
 

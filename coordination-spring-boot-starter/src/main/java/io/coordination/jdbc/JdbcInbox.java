@@ -12,6 +12,7 @@ import io.coordination.jdbc.internal.fence.HighWaterMarks;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.transaction.ListenerConnections;
 import io.coordination.jdbc.internal.transaction.ListenerTransaction;
 import java.util.Collection;
 import java.util.List;
@@ -63,6 +64,7 @@ public final class JdbcInbox implements Inbox {
     /** One table per data source. */
     private final List<HighWaterMarks> highWaterMarks;
 
+    private final ListenerConnections connections = new ListenerConnections();
     private final Set<UsedRow> usedRows = ConcurrentHashMap.newKeySet();
 
     /**
@@ -115,7 +117,7 @@ public final class JdbcInbox implements Inbox {
         }
         try {
             boolean handled = ListenerTransaction.of(handling)
-                    .execute(transactionManager, propagation(), handling, (status, listener) -> {
+                    .execute(transactionManager, connections, propagation(), handling, (status, listener) -> {
                         // Raise the number first, so that another process with this node id waits here
                         HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(highWaterMarks);
                         String errorPrefix =

@@ -15,6 +15,7 @@ import io.coordination.jdbc.internal.journal.JournalInserts;
 import io.coordination.jdbc.internal.journal.JournalQueries;
 import io.coordination.jdbc.internal.journal.JournalTables;
 import io.coordination.jdbc.internal.journal.JournalTransaction;
+import io.coordination.jdbc.internal.journal.OrphanedEnds;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
@@ -76,6 +77,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private final JournalInserts inserts;
     private final JournalChanges changes;
     private final JournalQueries queries;
+    private final OrphanedEnds orphanedEnds;
     private final RequestBatcher<Map.Entry<String, Duration>, Boolean> renewals;
     private final RequestBatcher<JournalInserts.OwnedIntent, String> intents;
     private final RequestBatcher<End, End> successes;
@@ -118,6 +120,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         inserts = new JournalInserts(tables);
         changes = new JournalChanges(tables, settings.retention());
         queries = new JournalQueries(tables);
+        orphanedEnds = new OrphanedEnds(tables);
         Executor workers = Workers.onDemand("coordination-journal");
         int size = Math.min(
                 BATCH_SIZE, MAX_BATCH_BYTES / (ESCAPE_FACTOR * settings.maximumSize() + 4 * Headers.MAX_BYTES));
@@ -279,7 +282,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         write(queries.findOrphanedSteps().stream()
                 .map(step -> new Change(step.intent(), Change.Kind.DELETE))
                 .toList());
-        return changes.cleanUp();
+        return changes.cleanUp(orphanedEnds.findInNextPage());
     }
 
     @Override

@@ -31,7 +31,9 @@ public record DurableReport(
      * @param listener the name of the listener; empty for the messages of a topic that has no listener
      * @param oldest the age of the oldest message; zero if there is none
      * @param instances the node ids of the running instances that have the listener
+     * @param pause absent unless the listener is paused
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ListenerRow(
             String topic,
             String listener,
@@ -39,7 +41,20 @@ public record DurableReport(
             long messages,
             @IsoText Duration oldest,
             long deadLetters,
-            List<String> instances) {
+            List<String> instances,
+            @Nullable PauseRow pause) {
+
+        /** Creates the row of a listener that is not paused. */
+        public ListenerRow(
+                String topic,
+                String listener,
+                boolean oncePerApplication,
+                long messages,
+                Duration oldest,
+                long deadLetters,
+                List<String> instances) {
+            this(topic, listener, oncePerApplication, messages, oldest, deadLetters, instances, null);
+        }
 
         static ListenerRow of(ListenerBacklog backlog) {
             return new ListenerRow(
@@ -49,7 +64,8 @@ public record DurableReport(
                     backlog.messages(),
                     backlog.oldest(),
                     backlog.deadLetters(),
-                    backlog.instances());
+                    backlog.instances(),
+                    PauseRow.of(backlog.pause()));
         }
     }
 

@@ -102,20 +102,20 @@ final class HealthCheck {
         }
     }
 
-    /** Failed rollbacks are not reported as a finding, because their count never returns to zero. */
+    /** A failed rollback is no finding, because the page lists each of them with its action. */
     private static void addOperations(
             @Nullable OperationsView operations, Map<String, Object> details, List<String> problems) {
         if (operations == null) {
             return;
         }
-        long failed = operations.failedRollbacks();
+        long failed = operations.totals().unresolvedRollbacks();
         if (failed > 0) {
             problems.add(failed + (failed == 1 ? " rollback has" : " rollbacks have")
                     + " failed since the start. The log of io.coordination.operation names them."
-                    + " Unless the operation is durable, retry its rollback, or undo the work by hand.");
+                    + " Retry them, or undo the work by hand.");
         }
         details.put("abandonedOperations", operations.counts().abandoned());
-        details.put("failedRollbacks", failed);
+        details.put("failedRollbacks", operations.totals().failedRollbacks());
     }
 
     private static void addMessages(@Nullable MessagesView messages, Map<String, Object> details) {

@@ -33,11 +33,13 @@ final class JobsQuery {
     record Job(JobStatus status, List<RunRow> history, long readIn) {}
 
     private final ScheduledJobs jobs;
+    private final boolean hideData;
     private Map<String, Job> cache = Map.of();
     private long callCount;
 
-    JobsQuery(ScheduledJobs jobs) {
+    JobsQuery(ScheduledJobs jobs, boolean hideData) {
         this.jobs = jobs;
+        this.hideData = hideData;
     }
 
     /** Returns the jobs by name. Blocks, and throws an exception if the store does not respond. */
@@ -52,7 +54,12 @@ final class JobsQuery {
             if (runs != null) {
                 current.put(
                         status.name(),
-                        new Job(status, runs.stream().map(RunRow::of).toList(), callCount));
+                        new Job(
+                                status,
+                                runs.stream()
+                                        .map(run -> RunRow.of(run, hideData))
+                                        .toList(),
+                                callCount));
             } else if (cached != null) {
                 current.put(status.name(), new Job(status, cached.history, cached.readIn));
             }

@@ -27,7 +27,8 @@ public final class JobsView {
     /** @param hideData whether to omit exception messages */
     public JobsView(ScheduledJobs jobs, TimeSource time, boolean hideData) {
         this.jobs = jobs;
-        this.storedJobs = new SharedQuery<>("store", new JobsQuery(jobs)::read, Map.of(), time, hideData, log);
+        this.storedJobs =
+                new SharedQuery<>("store", new JobsQuery(jobs, hideData)::read, Map.of(), time, hideData, log);
     }
 
     /** {@return the jobs, including the history of the named job only; null if this instance has no jobs} */

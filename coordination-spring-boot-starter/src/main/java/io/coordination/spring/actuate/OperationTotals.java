@@ -18,6 +18,7 @@ public final class OperationTotals implements OperationObserver {
     private final LongAdder rejected = new LongAdder();
     private final LongAdder rollbacks = new LongAdder();
     private final LongAdder failedRollbacks = new LongAdder();
+    private final LongAdder unresolvedRollbacks = new LongAdder();
     private final LongAdder stalls = new LongAdder();
 
     @Override
@@ -30,6 +31,10 @@ public final class OperationTotals implements OperationObserver {
         rollbacks.increment();
         if (report.failure() != null) {
             failedRollbacks.increment();
+        }
+        if (report.failure() != null && !report.isDurable()) {
+            unresolvedRollbacks.increment();
+            report.onRetrySucceeded(unresolvedRollbacks::decrement);
         }
     }
 
@@ -59,6 +64,11 @@ public final class OperationTotals implements OperationObserver {
 
     public long failedRollbacks() {
         return failedRollbacks.sum();
+    }
+
+    /** Returns the number of failed rollbacks that no retry has made up for. The journal tracks the durable ones. */
+    long unresolvedRollbacks() {
+        return unresolvedRollbacks.sum();
     }
 
     public long stalls() {

@@ -43,7 +43,7 @@ public final class OperationsView {
         return executor.counts();
     }
 
-    long failedRollbacks() {
-        return totals.failedRollbacks();
+    OperationTotals totals() {
+        return totals;
     }
 }

@@ -49,6 +49,8 @@ public final class RunJobEndpoint {
             return new Requested(
                     false,
                     "This instance has no job of this name. Check the name, or call an instance that has the job.");
+        } catch (IllegalStateException paused) {
+            return new Requested(false, "Refused: " + paused.getMessage());
         }
         Operator operator = Operator.of(security);
         log.warn("A run of the job {} was requested by {}.", name, operator.name());

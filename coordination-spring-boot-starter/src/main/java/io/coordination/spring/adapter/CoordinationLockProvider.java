@@ -5,6 +5,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.spring.internal.job.LockOnlyWarning;
 import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.job.ScheduledCalls;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
     private final @Nullable LockProvider previous;
     private final Map<String, Lease> leases = new ConcurrentHashMap<>();
 
+    private final LockOnlyWarning lockOnlyWarning = new LockOnlyWarning();
     private volatile @Nullable ScheduledCalls scheduledCalls;
 
     /**
@@ -71,9 +73,14 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         }
         ScheduledCalls calls = scheduledCalls;
         ScheduledCall call = calls == null ? null : calls.enter(configuration.getName());
-        return call == null
-                ? acquire(configuration)
-                : ShedLockTick.lock(call, configuration, () -> acquire(configuration));
+        if (call != null) {
+            return ShedLockTick.lock(call, configuration, () -> acquire(configuration));
+        }
+        lockOnlyWarning.check(
+                configuration.getName(),
+                "A job needs a @Scheduled method with a fixed lock name, ShedLock's mode PROXY_METHOD, and this adapter as"
+                        + " the LockProvider bean, without a wrapper. Otherwise schedule the task with JobScheduler.");
+        return acquire(configuration);
     }
 
     /** Makes scheduled methods claim their tick (the scheduled execution time) before they acquire a lock. */

@@ -213,7 +213,8 @@ public final class CoordinationAutoConfiguration {
         return new ConfiguredLocks(
                 toLockSettings(properties.locks()),
                 names,
-                EnvironmentVariables.of(environment).names(NamedSection.LOCKS));
+                EnvironmentVariables.of(environment).names(NamedSection.LOCKS),
+                properties.jobs().maximumHold());
     }
 
     private static LockSettings toLockSettings(Locks defaults) {

@@ -1,10 +1,12 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.annotation.LeaderOnly;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.VectorClock;
 import io.coordination.channel.Channel;
 import io.coordination.election.CoordinatorBuilder;
 import io.coordination.election.ElectionObserver;
+import io.coordination.election.GroupSettings;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.LeadershipListener;
 import io.coordination.lock.DistributedLockManager;
@@ -12,8 +14,14 @@ import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.internal.BeanAnnotations;
+import io.coordination.spring.settings.VariableNames;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -36,6 +44,7 @@ public final class CoordinationElectionAutoConfiguration {
             ObjectProvider<Channel> channel,
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<ElectionObserver> observers,
+            ListableBeanFactory beans,
             Environment environment) {
         CoordinatorBuilder builder = new CoordinatorBuilder(localInstance.id(), locks)
                 .timeSource(localInstance.time())
@@ -48,11 +57,36 @@ public final class CoordinationElectionAutoConfiguration {
                             : synchronizer.status().clock();
                 });
         properties.election().groups().forEach((name, group) -> builder.group(name, group.settings()));
+        findUnconfiguredGroups(properties.election(), beans, environment)
+                .forEach(name -> builder.group(name, GroupSettings.defaults()));
         CommonConfiguration.createVirtualThreadExecutor("coordination-election-", environment)
                 .ifPresent(builder::callbacks);
         channel.ifUnique(builder::channel);
         observers.orderedStream().forEach(builder::observer);
         return builder.build();
+    }
+
+    /**
+     * Finds the groups that only a {@code @LeaderOnly} declares. An invalid name is left to the validation of annotated
+     * methods. So is another spelling of a configured group, whose settings would otherwise be ignored.
+     */
+    private static Stream<String> findUnconfiguredGroups(
+            ElectionProperties election, ListableBeanFactory beans, Environment environment) {
+        Set<String> configured =
+                election.groups().keySet().stream().map(VariableNames::letters).collect(Collectors.toSet());
+        return BeanAnnotations.find(beans, LeaderOnly.class).stream()
+                .map(annotation -> environment.resolvePlaceholders(annotation.group()))
+                .filter(name ->
+                        !name.contains("${") && isValidName(name) && !configured.contains(VariableNames.letters(name)));
+    }
+
+    private static boolean isValidName(String group) {
+        try {
+            GroupSettings.requireName(group);
+            return true;
+        } catch (IllegalArgumentException invalid) {
+            return false;
+        }
     }
 
     /** Returns the system load as a percentage of all processors, or -1 if it is unknown. */
@@ -81,6 +115,7 @@ public final class CoordinationElectionAutoConfiguration {
                 .keepAliveIf(() -> coordinator.groups().stream()
                         .anyMatch(group -> group.settings().mayLead()))
                 .onPause(coordinator::pause)
+                .onClosing(coordinator::withdrawCandidacy)
                 .onClose(coordinator::shutDown);
     }
 }

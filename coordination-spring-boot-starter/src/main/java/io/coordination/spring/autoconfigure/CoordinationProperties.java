@@ -45,6 +45,7 @@ import org.springframework.validation.Validator;
  * @param page Settings for the status page that shows all instances.
  * @param strictTypes Whether a payload, argument or result that loses data in JSON is refused rather than logged, and a
  *     listener gets only the types that it declares.
+ * @param jobs Settings for scheduled jobs.
  */
 @ConfigurationProperties(prefix = "coordination", ignoreUnknownFields = false)
 public record CoordinationProperties(
@@ -60,13 +61,14 @@ public record CoordinationProperties(
         @DefaultValue Websocket websocket,
         @DefaultValue("false") boolean sideBySide,
         @NestedConfigurationProperty @DefaultValue PageSettings page,
-        @DefaultValue("false") boolean strictTypes)
+        @DefaultValue("false") boolean strictTypes,
+        @NestedConfigurationProperty @DefaultValue JobProperties jobs)
         implements Validator {
 
     @ConstructorBinding
     public CoordinationProperties {}
 
-    /** Creates properties that only warn about types. */
+    /** Creates properties that only warn about types, and have the default values for {@code jobs}. */
     public CoordinationProperties(
             @Nullable String nodeId,
             @Nullable Store store,
@@ -93,7 +95,8 @@ public record CoordinationProperties(
                 websocket,
                 sideBySide,
                 page,
-                false);
+                false,
+                new JobProperties(false, null));
     }
 
     /** Creates properties with default values for {@code websocket}, {@code sideBySide} and {@code page}. */

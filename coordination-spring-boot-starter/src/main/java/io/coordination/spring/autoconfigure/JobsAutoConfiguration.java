@@ -19,13 +19,17 @@ import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
 import io.coordination.spring.internal.context.LostTickSpans;
+import io.coordination.spring.internal.job.JobThreads;
 import io.coordination.spring.job.JobAdvicePostProcessor;
 import io.coordination.spring.job.JobFinder;
 import io.coordination.spring.job.JobTaskScheduler;
 import io.coordination.spring.job.JobTasks;
+import io.coordination.spring.job.ProgrammaticJobs;
 import io.coordination.spring.job.ScheduledCalls;
+import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.store.StoreProvider;
 import io.coordination.time.TimeSource;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +45,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
@@ -48,7 +53,11 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.core.task.TaskDecorator;
+import org.springframework.core.task.support.CompositeTaskDecorator;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -91,12 +100,69 @@ public final class JobsAutoConfiguration {
     @Bean
     @ConditionalOnBean(ScheduledCalls.class)
     SchedulingConfigurer coordinationJobTasks(
-            ObjectProvider<JobFinder> finders, JobRegistry jobs, ScheduledCalls calls, ConfigurableBeanFactory beans) {
+            ObjectProvider<JobFinder> finders,
+            JobRegistry jobs,
+            ScheduledCalls calls,
+            JobThreads threads,
+            CoordinationProperties properties,
+            ConfigurableBeanFactory beans) {
         return JobTaskScheduler.configurer(new JobTasks(
                 SingletonSupplier.of(() -> finders.orderedStream().toList())::obtain,
                 jobs,
                 calls,
-                new EmbeddedValueResolver(beans)));
+                new EmbeddedValueResolver(beans),
+                properties.jobs().ownThreads() ? threads::execute : null));
+    }
+
+    /** Follows the settings of Spring Boot's scheduler for the task decorator, virtual threads and the shutdown. */
+    @Bean
+    JobThreads coordinationJobThreads(ObjectProvider<TaskDecorator> decorators, Environment environment) {
+        Binder binder = Binder.get(environment);
+        String awaitTermination = "spring.task.scheduling.shutdown.await-termination";
+        return new JobThreads(
+                CommonConfiguration.createVirtualThreadExecutor("coordination-job-", environment)
+                        .orElseGet(() -> Workers.onDemand("coordination-job")),
+                SingletonSupplier.<TaskDecorator>of(() ->
+                        new CompositeTaskDecorator(decorators.orderedStream().toList()))::obtain,
+                binder.bind(awaitTermination, Boolean.class).orElse(false)
+                        ? binder.bind(awaitTermination + "-period", Duration.class)
+                                .orElse(Duration.ZERO)
+                        : null);
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationJobThreadsLifecycle(JobThreads threads, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.JOB_THREADS, context)
+                .onPause(threads::whenIdle)
+                .onClose(threads::whenIdle);
+    }
+
+    @Bean
+    @ConditionalOnBean(ScheduledCalls.class)
+    ProgrammaticJobs coordinationJobScheduler(
+            JobRegistry jobs,
+            ScheduledCalls calls,
+            JobThreads threads,
+            ConfiguredLocks configuredLocks,
+            ObjectProvider<DistributedLockManager> locks) {
+        return new ProgrammaticJobs(
+                jobs,
+                calls,
+                SingletonSupplier.of(locks::getObject)::obtain,
+                configuredLocks::jobOptions,
+                threads::execute);
+    }
+
+    /** Spring schedules annotated methods on the same event, with a listener that was registered earlier. */
+    @Bean
+    @ConditionalOnBean(ScheduledCalls.class)
+    ApplicationListener<ContextRefreshedEvent> coordinationJobSchedulerStarter(
+            ProgrammaticJobs jobs, ApplicationContext context) {
+        return event -> {
+            if (event.getApplicationContext().equals(context)) {
+                jobs.start();
+            }
+        };
     }
 
     @Bean
@@ -111,9 +177,13 @@ public final class JobsAutoConfiguration {
             jobs.stop();
             return CompletableFuture.completedFuture(true);
         };
-        return new CoordinationLifecycle(Phases.JOBS, context)
+        CoordinationLifecycle lifecycle = new CoordinationLifecycle(Phases.JOBS, context)
                 .onEveryStart(jobs::resume)
+                .keepAliveIf(() -> !jobs.names().isEmpty())
                 .onPause(stop);
+        // Spring's scheduler has no thread until a job first runs, so it does not keep the JVM alive
+        jobs.addJobListener(job -> lifecycle.updateKeepAlive());
+        return lifecycle;
     }
 
     /**

@@ -38,6 +38,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
     void check() {
         validateIfSet("node-id", properties.nodeId(), id -> new ProcessId(id, 0));
         check(properties.locks());
+        validateIfSet("jobs.maximum-hold", properties.jobs().maximumHold(), LockOptions.defaults()::withMaximumHold);
         checkExecutor(properties.operations());
         checkOptions(properties.operations());
         check(properties.operations().durable());

@@ -1,44 +1,65 @@
 package io.coordination.spring.job;
 
+import io.coordination.job.internal.JobIdentity;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/**
- * Assigns names to the jobs of an instance. A job is named after its lock. If several methods share a lock, each is a
- * separate job. Thread-safe.
- */
+/** Knows which methods of an instance share a lock, and gives each of them a name of its own. Thread-safe. */
 final class JobNames {
 
-    private final Map<String, Set<ScheduledMethod>> methodsByLock = new HashMap<>();
-    private final Map<ScheduledMethod, String> names = new HashMap<>();
+    /** For each lock, its methods with the descriptions of the schedules that were known at startup. */
+    private final Map<String, Map<ScheduledMethod, Set<String>>> methodsByLock = new HashMap<>();
+
+    private final Map<ScheduledMethod, JobIdentity> identities = new HashMap<>();
     private final Map<ScheduledMethod, Integer> scheduleCounts = new HashMap<>();
 
-    /**
-     * Registers a method that is known at startup, so that all methods sharing a lock, including the first, are named
-     * consistently.
-     */
-    void register(String lock, ScheduledMethod method) {
+    /** Registers a schedule that is known at startup, so that even the first method of a lock knows of the others. */
+    void register(String lock, ScheduledMethod method, String schedule) {
         synchronized (this) {
-            methodsByLock.computeIfAbsent(lock, key -> new HashSet<>()).add(method);
+            schedulesOf(lock, method).add(schedule);
         }
     }
 
-    /** Returns the job name for one schedule. Each call must be paired with {@link #release}. */
-    String acquire(String lock, ScheduledMethod method) {
+    private Set<String> schedulesOf(String lock, ScheduledMethod method) {
+        return methodsByLock
+                .computeIfAbsent(lock, key -> new HashMap<>())
+                .computeIfAbsent(method, key -> new HashSet<>());
+    }
+
+    /** Returns the identity of the job of one schedule. Each call must be paired with {@link #release}. */
+    JobIdentity acquire(String lock, ScheduledMethod method) {
         synchronized (this) {
-            register(lock, method);
             scheduleCounts.merge(method, 1, Integer::sum);
-            String baseName =
-                    methodsByLock.getOrDefault(lock, Set.of()).size() == 1 ? lock : lock + " (" + method + ")";
-            String name = names.getOrDefault(method, baseName);
-            for (int number = 2; !names.containsKey(method) && names.containsValue(name); number++) {
-                name = baseName + " #" + number;
-            }
-            names.put(method, name);
-            return name;
+            JobIdentity identity = identities.containsKey(method) ? identities.get(method) : identify(lock, method);
+            identities.put(method, identity);
+            return identity;
         }
+    }
+
+    private JobIdentity identify(String lock, ScheduledMethod method) {
+        Set<String> schedules = schedulesOf(lock, method);
+        Map<ScheduledMethod, Set<String>> others = new HashMap<>(methodsByLock.getOrDefault(lock, Map.of()));
+        others.remove(method);
+        Set<String> takenNames =
+                identities.values().stream().map(JobIdentity::methodName).collect(Collectors.toSet());
+        String name = nameOf(lock, method);
+        for (int number = 2; takenNames.contains(name); number++) {
+            name = nameOf(lock, method) + " #" + number;
+        }
+        return new JobIdentity(
+                lock,
+                name,
+                others.keySet().stream().map(other -> nameOf(lock, other)).collect(Collectors.toSet()),
+                !schedules.isEmpty()
+                        && others.values().stream().allMatch(other -> Collections.disjoint(other, schedules)));
+    }
+
+    private static String nameOf(String lock, ScheduledMethod method) {
+        return lock + " (" + method + ")";
     }
 
     /**
@@ -49,9 +70,9 @@ final class JobNames {
         synchronized (this) {
             if (scheduleCounts.merge(method, -1, Integer::sum) == 0) {
                 scheduleCounts.remove(method);
-                names.remove(method);
+                identities.remove(method);
                 methodsByLock.computeIfPresent(
-                        lock, (key, methods) -> methods.remove(method) && methods.isEmpty() ? null : methods);
+                        lock, (key, methods) -> methods.remove(method) != null && methods.isEmpty() ? null : methods);
             }
         }
     }

@@ -5,12 +5,15 @@ import io.coordination.job.JobRegistry;
 import io.coordination.job.JobSettings;
 import io.coordination.job.JobStatus;
 import io.coordination.job.Schedule;
+import io.coordination.job.internal.JobIdentity;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -25,12 +28,14 @@ import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
 /**
- * Registers the {@code @Scheduled} tasks that are jobs, and runs them on the application's scheduler when they are due.
+ * Registers the {@code @Scheduled} tasks that are jobs, and runs them when they are due.
  *
  * @hidden
  */
@@ -49,6 +54,7 @@ public final class JobTasks {
     private final JobRegistry registry;
     private final ScheduledCalls calls;
     private final StringValueResolver placeholders;
+    private final @Nullable Executor ownThreads;
     private final JobNames names = new JobNames();
 
     private record JobMethod(ScheduledMethod method, JobFinder.Job job) {}
@@ -59,6 +65,17 @@ public final class JobTasks {
             JobRegistry registry,
             ScheduledCalls calls,
             StringValueResolver placeholders) {
+        this(finders, registry, calls, placeholders, null);
+    }
+
+    /** @param ownThreads runs the jobs that name no scheduler; null to run all of them on the application's scheduler */
+    public JobTasks(
+            Supplier<List<JobFinder>> finders,
+            JobRegistry registry,
+            ScheduledCalls calls,
+            StringValueResolver placeholders,
+            @Nullable Executor ownThreads) {
+        this.ownThreads = ownThreads;
         this.finders = finders;
         this.registry = registry;
         this.calls = calls;
@@ -71,10 +88,16 @@ public final class JobTasks {
 
     /** Registers the names of the tasks that are known at startup, before any of them is added. */
     void registerNames(ScheduledTaskRegistrar registrar) {
-        Stream.of(registrar.getCronTaskList(), registrar.getFixedRateTaskList(), registrar.getFixedDelayTaskList())
-                .flatMap(List::stream)
-                .flatMap(task -> Stream.ofNullable(find(task.getRunnable())))
-                .forEach(jobMethod -> names.register(jobMethod.job.lock(), jobMethod.method));
+        registrar.getCronTaskList().forEach(task -> registerName(task, task.getExpression()));
+        registrar.getFixedRateTaskList().forEach(task -> registerName(task, "rate " + task.getIntervalDuration()));
+        registrar.getFixedDelayTaskList().forEach(task -> registerName(task, "delay " + task.getIntervalDuration()));
+    }
+
+    private void registerName(Task task, String schedule) {
+        JobMethod jobMethod = find(task.getRunnable());
+        if (jobMethod != null) {
+            names.register(jobMethod.job.lock(), jobMethod.method, schedule);
+        }
     }
 
     private @Nullable JobMethod find(Runnable task) {
@@ -142,18 +165,18 @@ public final class JobTasks {
     private ScheduledFuture<?> add(
             JobMethod jobMethod, Runnable task, Schedule schedule, Duration initialDelay, TaskScheduler scheduler) {
         String lock = jobMethod.job.lock();
-        String name = names.acquire(lock, jobMethod.method);
+        JobIdentity identity = names.acquire(lock, jobMethod.method);
+        String name = identity.defaultName();
         // Jobs that share a lock wait for each other
         JobSettings settings =
-                jobMethod.job.settings().withWaitsForLock(!name.equals(lock) && !jobMethod.job.hasMinimumHold());
-        JobRegistry.Registration registration = registry.add(name, settings, schedule, initialDelay, firing -> {
+                jobMethod.job.settings().withWaitsForLock(identity.sharesLock() && !jobMethod.job.hasMinimumHold());
+        JobRegistry.Registration registration = registry.add(identity, settings, schedule, initialDelay, firing -> {
             Runnable run = () -> {
                 if (!firing.endIfAlreadyClaimed()) {
                     calls.run(new ScheduledCall(jobMethod.method, lock, firing, registry), task);
                 }
             };
-            // A time in the past runs the task immediately, whatever the scheduler's clock
-            Object unused = scheduler.schedule(new DispatchedTask(task, run), Instant.EPOCH);
+            dispatch(new DispatchedTask(task, run), scheduler);
         });
         log.debug("Registered {} as the job {} with the schedule {}", jobMethod.method, name, schedule.text());
         JobFuture future = new JobFuture(() -> registry.status(name).map(JobStatus::nextRun));
@@ -162,6 +185,34 @@ public final class JobTasks {
             names.release(lock, jobMethod.method);
         });
         return future;
+    }
+
+    private void dispatch(DispatchedTask task, TaskScheduler scheduler) {
+        if (ownThreads == null || StringUtils.hasLength(task.getQualifier())) {
+            runOn(scheduler, task);
+            return;
+        }
+        ownThreads.execute(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error failure) {
+                passToErrorHandler(failure, task, scheduler);
+            }
+        });
+    }
+
+    /** A scheduler does not expose its error handler, so the exception is thrown again in one of its tasks. */
+    private static void passToErrorHandler(Throwable failure, DispatchedTask task, TaskScheduler scheduler) {
+        try {
+            runOn(scheduler, new DispatchedTask(task, () -> ReflectionUtils.rethrowRuntimeException(failure)));
+        } catch (RejectedExecutionException shuttingDown) {
+            log.error("The job {} has failed.", task, failure);
+        }
+    }
+
+    /** A time in the past runs the task immediately, whatever the scheduler's clock. */
+    private static void runOn(TaskScheduler scheduler, DispatchedTask task) {
+        Object unused = scheduler.schedule(task, Instant.EPOCH);
     }
 
     /** A task that runs on the scheduler named by the original task's annotation. */

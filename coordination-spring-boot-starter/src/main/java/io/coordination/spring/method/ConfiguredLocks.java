@@ -3,8 +3,10 @@ package io.coordination.spring.method;
 import io.coordination.Internal;
 import io.coordination.lock.LockOptions;
 import io.coordination.spring.settings.VariableNames;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lock settings from the configuration.
@@ -12,13 +14,23 @@ import java.util.Map;
  * @param all the settings for every lock, unless a more specific setting exists
  * @param names the settings by lock name, which take precedence over all others
  * @param variables the entries of {@code names} that are defined only by environment variables
+ * @param jobMaximumHold the maximum hold of a job that does not set one; null to use that of all locks
  * @hidden
  */
 @Internal
-public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names, VariableNames variables) {
+public record ConfiguredLocks(
+        LockSettings all,
+        Map<String, LockSettings> names,
+        VariableNames variables,
+        @Nullable Duration jobMaximumHold) {
 
     public ConfiguredLocks {
         names = Map.copyOf(names);
+    }
+
+    /** Creates settings in which jobs have the maximum hold of all locks. */
+    public ConfiguredLocks(LockSettings all, Map<String, LockSettings> names, VariableNames variables) {
+        this(all, names, variables, null);
     }
 
     /** Creates settings in which no lock name comes from an environment variable. */
@@ -51,6 +63,17 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
     public LockSettings resolveSettings(String name, LockSettings annotated) {
         return names.getOrDefault(variables.entryFor(name), LockSettings.NONE)
                 .withDefaults(annotated.withDefaults(all));
+    }
+
+    /** Like {@link #resolveSettings}, for the lock of a job. */
+    public LockSettings resolveJobSettings(String name, LockSettings annotated) {
+        LockSettings jobs = new LockSettings(null, null, null, null, jobMaximumHold, null, null, null, null, null);
+        return resolveSettings(name, annotated.withDefaults(jobs));
+    }
+
+    /** {@return the options for the lock of a job that has no annotation} */
+    public LockOptions jobOptions(String name) {
+        return resolveJobSettings(name, LockSettings.NONE).withDefaults(LockOptions.defaults());
     }
 
     /** Like {@link #resolveSettings}, without the settings for all locks. */

@@ -132,7 +132,12 @@ public final class BacklogMeters implements SmartLifecycle {
                         "dead.letters.stored",
                         "Dead letters in the database",
                         this,
-                        gaugeFunction(key, BacklogStats::deadLetters)));
+                        gaugeFunction(key, BacklogStats::deadLetters)),
+                meters.gauge(
+                        "listener.paused",
+                        "1 if the listener is paused",
+                        this,
+                        gaugeFunction(key, stats -> stats.isPaused() ? 1 : 0)));
     }
 
     /**
@@ -201,15 +206,19 @@ public final class BacklogMeters implements SmartLifecycle {
         }
     }
 
-    private record BacklogStats(long messages, long ageNanos, long deadLetters) {
+    private record BacklogStats(long messages, long ageNanos, long deadLetters, boolean isPaused) {
 
         static BacklogStats from(ListenerBacklog backlog) {
-            return new BacklogStats(backlog.messages(), backlog.oldest().toNanos(), backlog.deadLetters());
+            return new BacklogStats(
+                    backlog.messages(), backlog.oldest().toNanos(), backlog.deadLetters(), backlog.pause() != null);
         }
 
         BacklogStats plus(BacklogStats other) {
             return new BacklogStats(
-                    messages + other.messages, Math.max(ageNanos, other.ageNanos), deadLetters + other.deadLetters);
+                    messages + other.messages,
+                    Math.max(ageNanos, other.ageNanos),
+                    deadLetters + other.deadLetters,
+                    isPaused || other.isPaused);
         }
     }
 }

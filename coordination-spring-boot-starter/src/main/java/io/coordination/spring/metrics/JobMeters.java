@@ -1,5 +1,7 @@
 package io.coordination.spring.metrics;
 
+import io.coordination.job.JobRegistry;
+import io.coordination.job.JobRun;
 import io.coordination.job.JobStatus;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.runtime.SanitizingLogger;
@@ -36,7 +38,18 @@ final class JobMeters {
      * gauges' source from being garbage collected.
      */
     static void bind(ScheduledJobs jobs, MeterRegistry registry) {
-        jobs.addJobListener(new JobMeters(jobs, new Meters(registry, "coordination.job."))::add);
+        JobMeters jobMeters = new JobMeters(jobs, new Meters(registry, "coordination.job."));
+        jobs.addJobListener(jobMeters::add);
+        if (jobs instanceof JobRegistry jobRegistry) {
+            jobRegistry.addSkipListener(jobMeters::countSkipped);
+        }
+    }
+
+    private void countSkipped(String job, JobRun.Skip skip) {
+        meters.with("name", names.toTagValue(job))
+                .with("reason", Meters.toKebabCase(skip.reason()))
+                .counter("skipped", "Ticks that were due and did not run")
+                .increment(skip.ticks());
     }
 
     /**
@@ -71,6 +84,16 @@ final class JobMeters {
                 "1 if a tick has been due for more than a minute without a run",
                 this,
                 source -> source.max(tagValue, status -> status.overdue() ? 1 : 0));
+        jobMeters.gauge(
+                "long.run",
+                "1 if the current run takes unusually long",
+                this,
+                source -> source.max(tagValue, status -> status.runsLong() ? 1 : 0));
+        jobMeters.gauge(
+                "paused",
+                "1 if the job is paused",
+                this,
+                source -> source.max(tagValue, status -> status.pause() == null ? 0 : 1));
     }
 
     private double lastSuccessNanos(String tagValue) {
@@ -90,6 +113,8 @@ final class JobMeters {
         Stream<String> jobNames = tagValue.equals(LimitedNames.OTHER)
                 ? jobs.names().stream().filter(job -> names.toTagValue(job).equals(tagValue))
                 : Stream.of(tagValue);
-        return jobNames.flatMap(job -> jobs.status(job).stream());
+        // A job also answers to the name that it had before it found its row
+        return jobNames.flatMap(
+                job -> jobs.status(job).filter(status -> status.name().equals(job)).stream());
     }
 }

@@ -15,6 +15,7 @@ import io.coordination.spring.actuate.DeadLettersEndpoint;
 import io.coordination.spring.actuate.DurableActions;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.actuate.Operator;
+import io.coordination.spring.actuate.PauseActions;
 import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
 import io.coordination.spring.page.Snapshot.Action;
@@ -22,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.context.ApplicationContext;
@@ -31,9 +33,9 @@ import org.springframework.context.ApplicationContext;
  *
  * @param token a secret known only to users who can read the page, so that another site cannot forge a request; null if
  *     actions are disabled
- * @param durable null if there is no durable topic
+ * @param durable null if there is no durable topic, like {@code listenerPauses}
  * @param stuck null if the application has excluded durable operations
- * @param jobs null if the application has excluded jobs
+ * @param jobs null if the application has excluded jobs, like {@code jobPauses}
  */
 record Actions(
         ApplicationContext beans,
@@ -43,7 +45,9 @@ record Actions(
         @Nullable String token,
         @Nullable DurableActions durable,
         @Nullable StuckOperationsEndpoint stuck,
-        @Nullable RunJobEndpoint jobs) {
+        @Nullable RunJobEndpoint jobs,
+        @Nullable PauseActions jobPauses,
+        @Nullable PauseActions listenerPauses) {
     static final String HOW_TO_ENABLE =
             "Set coordination.page.actions=true. Access to the endpoint coordinationpage must be"
                     + " unrestricted: check management.endpoint.coordinationpage.access and management.endpoints.access.";
@@ -86,8 +90,17 @@ record Actions(
                 jobs == null
                         ? UNKNOWN_ACTION
                         : jobs.run(action.target(), operator).outcome();
+            case Action.PAUSE_JOB -> outcomeOf(jobPauses, pauses -> pauses.pause(action.target(), operator));
+            case Action.RESUME_JOB -> outcomeOf(jobPauses, pauses -> pauses.resume(action.target(), operator));
+            case Action.PAUSE_LISTENER -> outcomeOf(listenerPauses, pauses -> pauses.pause(action.target(), operator));
+            case Action.RESUME_LISTENER ->
+                outcomeOf(listenerPauses, pauses -> pauses.resume(action.target(), operator));
             default -> durable == null ? UNKNOWN_ACTION : runDurable(action, durable, operator);
         };
+    }
+
+    private static String outcomeOf(@Nullable PauseActions pauses, Function<PauseActions, PauseActions.Result> action) {
+        return pauses == null ? UNKNOWN_ACTION : action.apply(pauses).outcome();
     }
 
     private static String runDurable(Action action, DurableActions durable, Operator operator) {

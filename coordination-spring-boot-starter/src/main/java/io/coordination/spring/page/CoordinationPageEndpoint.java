@@ -17,6 +17,7 @@ import io.coordination.spring.actuate.JournalReport;
 import io.coordination.spring.actuate.JournalView;
 import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.Operator;
+import io.coordination.spring.actuate.PauseActions;
 import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
 import io.coordination.spring.message.JsonLibrary;
@@ -120,7 +121,9 @@ public final class CoordinationPageEndpoint {
                         token,
                         durableActions,
                         stuck,
-                        jobs == null ? null : new RunJobEndpoint(jobs, beans)));
+                        jobs == null ? null : new RunJobEndpoint(jobs, beans),
+                        jobs == null ? null : PauseActions.of(jobs, beans, settings.hideData()),
+                        listeners == null ? null : PauseActions.of(listeners, beans, settings.hideData())));
         if (channel != null) {
             channel.watch(timeline::onMemberChange);
         }

@@ -3,6 +3,7 @@ package io.coordination.spring.page;
 import io.coordination.spring.actuate.DurableReport;
 import io.coordination.spring.actuate.DurableReport.ListenerRow;
 import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
+import io.coordination.spring.actuate.PauseRow;
 import io.coordination.spring.actuate.internal.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
@@ -43,6 +44,7 @@ record DurableSection(
             long millis,
             long deadLetters,
             List<String> instances,
+            @Nullable PauseRow pause,
             List<Action> actions) {}
 
     /** @param node the instance on which the last attempt failed */
@@ -69,10 +71,12 @@ record DurableSection(
                         row.oldest().toMillis(),
                         row.deadLetters(),
                         row.instances(),
+                        row.pause(),
                         Action.offered(
                                 row.deadLetters() == 0 ? null : action(Action.REDELIVER_ALL, row.listener()),
                                 row.deadLetters() == 0 ? null : action(Action.DISCARD_ALL, row.listener()),
-                                retireAction(row))));
+                                retireAction(row),
+                                pauseAction(row))));
     }
 
     Stream<DeadLetterEntry> letters() {
@@ -109,11 +113,25 @@ record DurableSection(
 
     private Stream<Problem> backlogProblems() {
         return WorkProblems.backlogs(report)
-                .map(found -> Problem.of(
-                        found.finding(),
-                        Map.of(),
-                        retireAction(found.row()),
-                        canRetire(found.row()) ? "To retire it, " + PageText.endpointHint("retirelistener") : null));
+                .map(found -> found.row().pause() != null
+                        ? Problem.of(
+                                found.finding(),
+                                Map.of(),
+                                pauseAction(found.row()),
+                                "To resume it, " + PageText.endpointHint("pauselistener"))
+                        : Problem.of(
+                                found.finding(),
+                                Map.of(),
+                                retireAction(found.row()),
+                                canRetire(found.row())
+                                        ? "To retire it, " + PageText.endpointHint("retirelistener")
+                                        : null));
+    }
+
+    private @Nullable Action pauseAction(ListenerRow row) {
+        return row.listener().isEmpty()
+                ? null
+                : action(row.pause() == null ? Action.PAUSE_LISTENER : Action.RESUME_LISTENER, row.listener());
     }
 
     private Stream<Problem> deadLetterProblems() {

@@ -28,11 +28,16 @@ final class JobSection {
     /** @param complete false if some jobs are not listed */
     record Rows(List<Row> jobs, boolean complete) {}
 
-    /** @param instances the instances that have the job, formatted for display */
+    /**
+     * @param instances the instances that have the job, formatted for display
+     * @param action runs the job; null while it is paused
+     * @param pauseAction pauses or resumes the job
+     */
     record Row(
             @JsonUnwrapped JobRow job,
             String instances,
-            @Nullable Action action) {}
+            @Nullable Action action,
+            @Nullable Action pauseAction) {}
 
     /** A job as reported by one group of instances. */
     private record ReportedJob(JobRow job, boolean isStale, List<Snapshot> snapshots) {
@@ -72,19 +77,20 @@ final class JobSection {
         return new Row(
                 job,
                 Phrases.instances(owners.stream().map(Snapshot::node).sorted().toList()),
-                runAction(job, owners));
+                job.pause() == null ? action(Action.RUN_JOB, job, owners) : null,
+                action(job.pause() == null ? Action.PAUSE_JOB : Action.RESUME_JOB, job, owners));
     }
 
     /**
-     * Creates the action that runs the job. It prefers the instance of the last run, because a {@code @LeaderOnly} job
+     * Creates an action on the job. It prefers the instance of the last run, because a {@code @LeaderOnly} job
      * runs only on the leader.
      */
-    private static @Nullable Action runAction(JobRow job, List<Snapshot> owners) {
+    private static @Nullable Action action(String action, JobRow job, List<Snapshot> owners) {
         RunRow last = job.running() == null ? job.lastRun() : job.running();
         return owners.stream()
                 .filter(owner -> owner.actionToken() != null)
                 .min(Comparator.comparing(owner -> last == null || !owner.node().equals(last.instance())))
-                .map(owner -> Action.of(Action.RUN_JOB, owner.node(), job.name(), owner.actionToken()))
+                .map(owner -> Action.of(action, owner.node(), job.name(), owner.actionToken()))
                 .orElse(null);
     }
 
@@ -146,7 +152,7 @@ final class JobSection {
                 ? Stream.empty()
                 : Stream.of(Problem.of(
                         "many jobs",
-                        failing + " jobs are overdue or keep failing. The first " + MAX_PROBLEMS + " follow.",
+                        failing + " jobs have problems. The first " + MAX_PROBLEMS + " follow.",
                         "Look for a common cause, such as the store, or a scheduler whose threads are all busy.",
                         Map.of()));
     }
@@ -159,11 +165,14 @@ final class JobSection {
         details.put("Running", describe(job.running()));
         details.put("Last run", describe(job.lastRun()));
         details.put("Last success", Objects.toString(job.lastSuccess(), "never"));
-        return Problem.of(
-                finding,
-                details,
-                row.action,
-                job.keepsFailing() ? "To run it before its next tick, " + PageText.endpointHint("runjob") : null);
+        return Problem.of(finding, details, job.pause() == null ? row.action : row.pauseAction, alternative(job));
+    }
+
+    private static @Nullable String alternative(JobRow job) {
+        if (job.pause() != null) {
+            return "To resume it, " + PageText.endpointHint("pausejob");
+        }
+        return job.keepsFailing() ? "To run it before its next tick, " + PageText.endpointHint("runjob") : null;
     }
 
     private static String describe(@Nullable RunRow row) {
@@ -171,6 +180,7 @@ final class JobSection {
                 ? "none"
                 : row.startedAt() + " on " + row.instance() + ", "
                         + Phrases.duration(row.duration().toMillis()) + ", " + row.outcome()
-                        + (row.failure() == null ? "" : ": " + row.failure());
+                        + (row.failure() == null ? "" : ": " + row.failure())
+                        + (row.message() == null ? "" : ": " + row.message());
     }
 }

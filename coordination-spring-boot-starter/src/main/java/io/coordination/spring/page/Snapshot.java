@@ -200,6 +200,10 @@ record Snapshot(
         static final String RETRY_ROLLBACK = "retry-rollback";
         static final String RESOLVE = "resolve";
         static final String RUN_JOB = "run-job";
+        static final String PAUSE_JOB = "pause-job";
+        static final String RESUME_JOB = "resume-job";
+        static final String PAUSE_LISTENER = "pause-listener";
+        static final String RESUME_LISTENER = "resume-listener";
 
         /** Separates the dead letter id or the topic from the listener in a target. */
         static final String SEPARATOR = "\n";

@@ -118,6 +118,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
         if (!report.isDurable()) {
             long number = rollbackSequence.incrementAndGet();
             failedRollbacks.put(number, report);
+            report.onRetrySucceeded(() -> failedRollbacks.remove(number));
             failedRollbacks.headMap(number - CAPACITY, true).clear();
         }
     }

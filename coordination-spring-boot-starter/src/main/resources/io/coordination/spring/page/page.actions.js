@@ -9,13 +9,17 @@ const INSTANCE_ACTIONS = {
   'run-job': ['Run now', 'The job runs once, in addition to its schedules, as soon as no other run is in progress.'],
 };
 
-/** These change the database, so it does not matter which instance runs them. */
+/** These change the database or the store, so it does not matter which instance runs them. */
 const DATABASE_ACTIONS = {
   redeliver: ['Redeliver', 'The listener receives this message again, with new attempts.'],
   'redeliver-all': ['Redeliver all', 'The listener receives all its stored dead letters again, with new attempts.'],
   discard: ['Discard', 'This dead letter is deleted, and the listener never handles its message. This cannot be undone.'],
   'discard-all': ['Discard all', 'All stored dead letters of the listener are deleted, including those that the page does not show. This cannot be undone.'],
   retire: ['Retire', 'The backlog of the listener is deleted, and no further messages are kept for it. This cannot be undone.'],
+  'pause-job': ['Pause', 'No run begins on any instance until the job is resumed. A run in progress continues.'],
+  'resume-job': ['Resume', 'The job runs again from its next tick. The ticks of the pause are not caught up.'],
+  'pause-listener': ['Pause', 'No call begins on any instance until the listener is resumed. Its messages wait.'],
+  'resume-listener': ['Resume', 'The listener continues with its backlog.'],
   'retry-rollback': ['Retry now', 'An instance runs the rollback now. Do not retry it if the work was undone by hand.'],
   resolve: ['Mark as resolved', 'The rollback will not run, so undo the work by hand. The id and the locks of the operation become free. This cannot be undone.'],
 };

@@ -53,9 +53,11 @@ const permits = (all) => table('Permits', all, {
 
 const outcome = (run) => badge(run.outcome, { failed: 'bad', crashed: 'bad', succeeded: 'good' }[run.outcome] ?? 'plain');
 
-function jobState({ running, failures, overdue, keepsFailing }) {
-  const parts = [overdue && 'overdue', failures && `${failures} failed in a row`, running && `running on ${running.instance} for ${duration(running.duration)}`];
-  return badge(parts.filter(Boolean).join(', ') || 'idle', overdue || keepsFailing ? 'bad' : running ? 'busy' : 'plain');
+const paused = (pause) => pause && `paused by ${pause.by} since ${date(pause.since)}`;
+
+function jobState({ running, failures, overdue, keepsFailing, longRun, pause }) {
+  const parts = [paused(pause), overdue && 'overdue', failures && `${failures} failed in a row`, running && `running on ${running.instance} for ${duration(running.duration)}`];
+  return badge(parts.filter(Boolean).join(', ') || 'idle', overdue || keepsFailing || longRun || pause ? 'bad' : running ? 'busy' : 'plain');
 }
 
 const historyButton = (name) => element('button', { onclick: () => showHistory(name), 'aria-label': `History: ${name}` }, 'History');
@@ -70,7 +72,7 @@ const scheduledJobs = ({ jobs, complete }) => [
     'Last run': ({ lastRun }) => lastRun && element('span', {}, `${date(lastRun.startedAt)} on ${lastRun.instance} `, outcome(lastRun)),
     'Last success': (it) => it.lastSuccess && date(it.lastSuccess),
     'Next run': (it) => it.nextRun && date(it.nextRun),
-    Actions: (it) => buttonRow(historyButton(it.name), button(it.action, `${it.name}.`)),
+    Actions: (it) => buttonRow(historyButton(it.name), button(it.action, `${it.name}.`), button(it.pauseAction, `${it.name}.`)),
   }),
 ];
 
@@ -83,7 +85,8 @@ function runs({ running, history = [] } = {}) {
     Started: (it) => date(it.startedAt),
     Duration: (it) => duration(it.duration),
     Outcome: outcome,
-    Failure: (it) => it.failure,
+    Skipped: (it) => it.skipReason && `${number(it.skippedTicks)}, ${it.skipReason}`,
+    Failure: (it) => [it.failure, it.message].filter(Boolean).join(': '),
   }) : [note('This job has not run yet.')];
 }
 
@@ -114,6 +117,7 @@ const durableListeners = (all) => table('Durable listeners', all, {
   Topic: (it) => it.topic,
   Runs: (it) => it.listener && (it.oncePerApplication ? 'once per application' : 'on each instance'),
   Instances: (it) => instanceList(it.instances) || badge('none', 'bad'),
+  State: (it) => it.pause && badge(paused(it.pause), 'bad'),
   Backlog: (it) => number(it.messages),
   Oldest: (it) => (it.messages ? time(it.millis) : ''),
   'Dead letters': (it) => (it.deadLetters ? badge(number(it.deadLetters), 'bad') : ''),

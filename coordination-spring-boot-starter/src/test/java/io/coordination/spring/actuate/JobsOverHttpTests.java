@@ -2,11 +2,14 @@ package io.coordination.spring.actuate;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobSettings;
 import io.coordination.job.Schedule;
+import io.coordination.job.ScheduledJobs;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -83,6 +86,10 @@ class JobsOverHttpTests {
                         .asString())
                 .startsWith(problemMessages(overviewAfterFailures).get(0)));
         assertThat(overviewAfterFailures.at("/problems/0/action")).isEqualTo(action);
+        assertThat(overviewAfterFailures
+                        .at("/scheduledJobs/jobs/0/lastRun/message")
+                        .asString())
+                .isEqualTo("The bank is down");
         assertThat(overviewAfterFailures.at("/scheduledJobs/jobs/0/history").findValuesAsString("failure"))
                 .containsExactlyElementsOf(Collections.nCopies(3, IllegalStateException.class.getName()));
         assertThat(overviewAfterFailures.at("/scheduledJobs/jobs/1").has("history"))
@@ -110,8 +117,56 @@ class JobsOverHttpTests {
         assertThat(worker.getBean(AuditedApplication.class).auditedTypes())
                 .hasSize(7)
                 .endsWith("COORDINATION_ACTION", "JOB_RUN_REQUESTED", "JOB_RUN_REQUESTED");
-        assertThat(EndpointRequest.send(port(web), "POST", "runjob", "{}").statusCode())
-                .isEqualTo(404);
+        for (String endpoint : List.of("runjob", "pausejob")) {
+            assertThat(EndpointRequest.send(port(web), "POST", endpoint, "{}").statusCode())
+                    .isEqualTo(404);
+        }
+    }
+
+    @Test
+    void operatorPausesAndResumesJobAndListener() throws Exception {
+        ConfigurableApplicationContext web = start(
+                "web",
+                List.of(Invoices.class, Shipping.class),
+                "--coordination.page.actions=true",
+                "--management.endpoint.pausejob.access=unrestricted",
+                "--management.endpoint.pauselistener.access=unrestricted");
+
+        assertThat(pause(web, "pausejob", "unknown").path("outcome").asString()).startsWith("Refused");
+        assertThat(pause(web, "pausejob", "invoices").path("done").asBoolean()).isTrue();
+        assertThat(pause(web, "pauselistener", "shipping").path("done").asBoolean())
+                .isTrue();
+
+        JsonNode overview = awaitPage(
+                web,
+                page -> assertThat(problemMessages(page))
+                        .hasSize(2)
+                        .allMatch(problem -> problem.contains("was paused by anonymous at ")));
+        assertThat(overview.at("/scheduledJobs/jobs/0/pause/by").asString()).isEqualTo("anonymous");
+        MeterRegistry meters = web.getBean(MeterRegistry.class);
+        eventually(
+                () -> assertThat(meters.get("coordination.job.paused").gauge().value())
+                        .isOne());
+        assertThat(runAction(web, overview.at("/scheduledJobs/jobs/0/pauseAction")))
+                .contains("is resumed");
+        assertThat(EndpointRequest.send(port(web), "DELETE", "pauselistener?name=shipping", "")
+                        .body())
+                .contains("is resumed");
+        awaitPage(web, page -> assertThat(problemMessages(page)).isEmpty());
+        assertThat(web.getBean(AuditedApplication.class).auditedTypes())
+                .containsExactly(
+                        "JOB_PAUSED", "LISTENER_PAUSED", "COORDINATION_ACTION", "JOB_RESUMED", "LISTENER_RESUMED");
+    }
+
+    private static JsonNode pause(ConfigurableApplicationContext instance, String endpoint, String name)
+            throws Exception {
+        return EndpointRequest.post(port(instance), endpoint, "{\"name\": \"" + name + "\"}");
+    }
+
+    static class Shipping {
+
+        @CausalListener(topic = "sales", name = "shipping", oncePerApplication = true)
+        public void ship(String order) {}
     }
 
     @Test
@@ -153,6 +208,9 @@ class JobsOverHttpTests {
         JsonNode section = get(web, "coordination").path("scheduledJobs");
         assertThat(section.path("warning").asString()).contains("R__coordination_tables.sql");
         assertThat(section.path("jobs")).hasSize(1);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> web.getBean(ScheduledJobs.class).pause("invoices"))
+                .withMessageContaining("the other instances would not learn of it");
     }
 
     private ConfigurableApplicationContext start(String node, List<Class<?>> jobs, String... arguments) {
@@ -166,7 +224,7 @@ class JobsOverHttpTests {
                         "coordination.peers.address=localhost",
                         "coordination.node-id=" + node,
                         "management.endpoint.health.show-details=always",
-                        "management.endpoints.web.exposure.include=coordination,coordinationpage,health,runjob")
+                        "management.endpoints.web.exposure.include=coordination,coordinationpage,health,runjob,pausejob,pauselistener")
                 .run(arguments));
         return running.element();
     }

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JobsViewTests {
 
@@ -22,7 +24,7 @@ class JobsViewTests {
     void unchangedHistoriesAreMostlyServedFromCache() {
         IntStream.range(100, 200).forEach(number -> instance.add("job-" + number, SUCCESS));
         instance.time.advance(Duration.ofSeconds(1));
-        JobsQuery query = new JobsQuery(instance.jobs);
+        JobsQuery query = new JobsQuery(instance.jobs, false);
         assertThat(query.read()).hasSize(100);
         instance.historiesRead.clear();
 
@@ -37,7 +39,7 @@ class JobsViewTests {
     void unchangedHistoriesAreRefreshedInRotation() {
         IntStream.range(100, 140).forEach(number -> instance.add("job-" + number, SUCCESS));
         instance.time.advance(Duration.ofSeconds(1));
-        JobsQuery query = new JobsQuery(instance.jobs);
+        JobsQuery query = new JobsQuery(instance.jobs, false);
         assertThat(query.read()).hasSize(40);
         instance.historiesRead.clear();
 
@@ -73,5 +75,20 @@ class JobsViewTests {
 
     private JobsReport report(int maxRows) {
         return Objects.requireNonNull(view.report(null, maxRows));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void messageOfFailureIsHiddenOnRequest(boolean hideData) {
+        instance.add("export", new JobCallResult.Ran(new IllegalStateException("secret")));
+        instance.time.advance(Duration.ofSeconds(1));
+
+        JobsReport.RunRow run = new JobsQuery(instance.jobs, hideData)
+                .read()
+                .get("export")
+                .history()
+                .get(0);
+
+        assertThat(run.message()).isEqualTo(hideData ? null : "secret");
     }
 }

@@ -19,6 +19,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -285,5 +286,36 @@ class CoordinationElectionAutoConfigurationTests {
 
         @LeaderOnly("expiry")
         public final void finalMethod() {}
+    }
+
+    static class Chores {
+
+        @LeaderOnly("${chores.group}")
+        public Optional<String> sweep() {
+            return Optional.of("swept");
+        }
+    }
+
+    @Test
+    void annotationDeclaresItsGroup() {
+        contextRunner
+                .withBean(Chores.class)
+                .withPropertyValues("chores.group=chores")
+                .run(context -> {
+                    await().until(() -> context.getBean(Chores.class).sweep().isPresent());
+                    assertThat(context.getBean(InstanceCoordinator.class)
+                                    .status("expiry")
+                                    .settings()
+                                    .priority())
+                            .isEqualTo(3);
+                });
+    }
+
+    @Test
+    void otherSpellingOfConfiguredGroupFailsStart() {
+        contextRunner
+                .withBean(Chores.class)
+                .withPropertyValues("chores.group=Expiry")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("its groups are [expiry]"));
     }
 }

@@ -16,6 +16,9 @@ import net.javacrumbs.shedlock.spring.annotation.LockProviderToUse;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.Async;
@@ -98,7 +101,8 @@ class ShedLockJobTests {
     }
 
     @Test
-    void methodsUsingAdapterAreRegisteredAsJobs() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void methodsUsingAdapterAreRegisteredAsJobs(CapturedOutput output) {
         List<Class<?>> beans = List.of(TwoProvidersConfiguration.class, Jobs.class);
         instances.start("H2", beans, "job.name=rate");
         JobInstance second = instances.start("H2", beans, "job.name=rate");
@@ -107,7 +111,10 @@ class ShedLockJobTests {
         for (String job : List.of("rate", "async")) {
             runs.awaitMoreRuns(job, 5);
             assertThat(runs.tickTimes(job)).doesNotHaveDuplicates();
-            assertThat(second.history(job)).extracting(JobRun::outcome).containsOnly(JobRun.Outcome.SUCCEEDED);
+            assertThat(second.history(job))
+                    .filteredOn(run -> run.skip() == null)
+                    .extracting(JobRun::outcome)
+                    .containsOnly(JobRun.Outcome.SUCCEEDED);
         }
         assertThat(second.awaitHistory("failing", 1))
                 .extracting(JobRun::failure)
@@ -125,6 +132,9 @@ class ShedLockJobTests {
                     .extracting(RecordedRuns.Run::tick)
                     .containsOnlyNulls();
         }
+        assertThat(output)
+                .contains("\"expression-2\", but is not a job")
+                .doesNotContainPattern("\"(rate|async|direct)\", but is not a job");
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -150,9 +160,11 @@ class ShedLockJobTests {
     }
 
     @Test
-    void methodKeepsLockWhenShedLockWrapsScheduler() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void methodKeepsLockWhenShedLockWrapsScheduler(CapturedOutput output) {
         instances.start("LOCAL", List.of(SchedulerProxyConfiguration.class, LockAssertingJob.class));
         runs.awaitRuns("called", 2);
         assertThat(runs.runsOf("locked")).isNotEmpty();
+        assertThat(output).contains("takes the lock \"checked\", but is not a job");
     }
 }

@@ -34,7 +34,8 @@ import java.util.stream.IntStream;
  * A random walk (a seeded, randomized simulation) in which instances start with new node ids, stop, are killed and are
  * paused while messages are published. Polls fail before or after their commit, and listeners fail. Each instance has a
  * once-per-application listener, a per-instance listener, or both. The faults then end, except that one key keeps
- * failing until the messages of all other keys have been handled.
+ * failing until the messages of all other keys have been handled. Finally, some messages crash each instance that runs
+ * them.
  */
 final class DurableWalk {
 
@@ -48,6 +49,7 @@ final class DurableWalk {
     private static final long EVICTION_TIMEOUT = 30 * NANOS_PER_SECOND;
     private static final long FAULTS_END = 90 * NANOS_PER_SECOND;
 
+    private static final long MAX_STALL = Poll.LEASE.toNanos() + 3 * NANOS_PER_SECOND;
     private static final SubscriberOptions OPTIONS =
             OncePerApplication.DEFAULTS.withConcurrency(2).withBackoff(Duration.ofSeconds(1), Duration.ofSeconds(4));
 
@@ -73,6 +75,11 @@ final class DurableWalk {
     private final Set<Long> unhandledPerInstancePositions = new TreeSet<>();
     private final Map<Long, Long> backoffUntil = new HashMap<>();
 
+    /** The messages that crash their instances, with the number of crashes so far. */
+    private final Map<Long, Integer> crashesByPosition = new HashMap<>();
+
+    private final SubscriberOptions options;
+    private long lastCrashAt = Long.MAX_VALUE;
     private long now;
     private long order;
     private int instanceCount;
@@ -81,6 +88,7 @@ final class DurableWalk {
     DurableWalk(long seed) {
         this.seed = seed;
         this.random = new Random(seed);
+        this.options = seed % 2 == 0 ? OPTIONS : OPTIONS.withAttempts(2);
     }
 
     DurableWalk run() {
@@ -99,7 +107,20 @@ final class DurableWalk {
                 "a failing key has blocked other keys");
         isPoisoned = false;
         runUntil(now + 120 * NANOS_PER_SECOND, tables::isEmpty, "rows remain");
+        runUntil(FAULTS_END + 20 * NANOS_PER_SECOND, () -> false);
+        publish();
+        publish();
+        random.longs(2, log.lastKey() - 1, log.lastKey() + 1).forEach(position -> crashesByPosition.put(position, 0));
+        runUntil(now + 120 * NANOS_PER_SECOND, tables::isEmpty, "rows remain");
         return this;
+    }
+
+    private void crash(Instance instance, long position) {
+        int crashes = crashesByPosition.merge(position, 1, Integer::sum);
+        check(crashes <= Math.min(3, options.attempts()), "a message keeps crashing instances");
+        lastCrashAt = now;
+        instances.remove(instance);
+        scheduleAt(now + random.nextLong(NANOS_PER_SECOND), () -> start(List.of(ONCE_LISTENER, PER_INSTANCE_LISTENER)));
     }
 
     private void runUntil(long deadline, BooleanSupplier isDone, String violation) {
@@ -210,7 +231,7 @@ final class DurableWalk {
         Instance(String node, List<String> listeners) {
             this.node = node;
             this.listeners = listeners;
-            this.dispatcher = new Dispatcher(node, OPTIONS);
+            this.dispatcher = new Dispatcher(node, options);
         }
 
         /** Runs an action as a step of this instance, unless the instance has terminated by then. */
@@ -220,7 +241,9 @@ final class DurableWalk {
                     scheduleAfter(resumesAt - now, action);
                 } else if (instances.contains(this)) {
                     action.run();
-                    dispatchPendingWork();
+                    if (instances.contains(this)) {
+                        dispatchPendingWork();
+                    }
                 }
             });
         }
@@ -261,6 +284,10 @@ final class DurableWalk {
                                     && !unhandledOncePositions.get(keyOf(entry)).contains(entry.position()),
                             "an unhandled message was deleted"));
             store.log().deleteHandled(TOPIC, start, Integer.MAX_VALUE);
+            check(
+                    now - lastCrashAt <= MAX_STALL
+                            || unhandledOncePositions.values().stream().allMatch(Deque::isEmpty),
+                    "messages wait for more than a lease after a crash");
             dispatcher.wake(now);
             scheduleAfter(NANOS_PER_SECOND, this::heartbeat);
         }
@@ -279,6 +306,9 @@ final class DurableWalk {
             if (listeners.contains(ONCE_LISTENER)) {
                 for (Call call = dispatcher.nextCall(now); call != null; call = dispatcher.nextCall(now)) {
                     startCall(call);
+                }
+                if (dispatcher.isReadyToRunAlone()) {
+                    dispatcher.runAlone(now);
                 }
                 Poll poll = dispatcher.nextPoll(now);
                 if (poll != null) {
@@ -344,6 +374,14 @@ final class DurableWalk {
             check(
                     tables.now() >= backoffUntil.getOrDefault(position, 0L),
                     "a message was redelivered before its backoff had ended");
+            if (dispatcher.crashLimit.isExceeded(call.attempt() - 1, call.crashes())) {
+                check(
+                        crashesByPosition.isEmpty() || crashesByPosition.containsKey(position),
+                        "a message became a dead letter for the crash of another");
+            } else if (crashesByPosition.containsKey(position)) {
+                scheduleAfter(random.nextLong(20 * NANOS_PER_MILLI), () -> crash(this, position));
+                return;
+            }
             scheduleAfter(
                     shouldInjectFault(12)
                             ? random.nextLong(14 * NANOS_PER_SECOND)
@@ -351,6 +389,7 @@ final class DurableWalk {
                     () -> dispatcher.onCallEnded(call, finishCall(call), now));
         }
 
+        /** A dead letter ends a message just as a successful call does. */
         private Outcome finishCall(Call call) {
             long position = call.entry().position();
             if (shouldInjectFault(15) || (isPoisoned && call.key().equals(POISONED_KEY) && now > FAULTS_END / 2)) {

@@ -52,6 +52,14 @@ class DurableWalkTests {
         String leaseTakenFromOwner = "a lease was taken from its owner";
         return Stream.of(
                 new Mutation(
+                        "an expired lease does not count as a crash",
+                        "a message keeps crashing instances",
+                        Mutant.of(KeyAssignment.class, "? row : row.withCrash()", "? row : row")),
+                new Mutation(
+                        "the last attempt runs beside other messages",
+                        "a message became a dead letter for the crash of another",
+                        Mutant.of(KeyAssignment.class, "poll.isAlone() || !suspects.isEmpty()", "poll.isAlone()")),
+                new Mutation(
                         "a key continues after a failure",
                         outOfOrder,
                         Mutant.of(Dispatcher.class, "outcome == Outcome.DONE && !claimedKey", "!claimedKey")),

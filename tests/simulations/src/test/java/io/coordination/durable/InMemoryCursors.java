@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Cursors in {@link InMemoryTables}. */
 record InMemoryCursors(InMemoryTables tables) implements Cursors {
@@ -21,11 +22,18 @@ record InMemoryCursors(InMemoryTables tables) implements Cursors {
     @Override
     public List<TopicProgress> queryProgress(String node, Collection<ListenerName> listeners) {
         synchronized (tables) {
-            listeners.forEach(listener -> update(
-                    listener,
-                    node,
-                    cursor -> new Cursor(
-                            cursor.kind(), cursor.topic(), cursor.listener(), node, cursor.position(), tables.now())));
+            listeners.stream()
+                    .flatMap(listener -> Stream.of(listener, new ListenerName(listener.topic(), "")))
+                    .forEach(listener -> update(
+                            listener,
+                            node,
+                            cursor -> new Cursor(
+                                    cursor.kind(),
+                                    cursor.topic(),
+                                    cursor.listener(),
+                                    node,
+                                    cursor.position(),
+                                    tables.now())));
             return tables.topics.keySet().stream()
                     .filter(topic -> !tables.topic(topic).cursors.isEmpty())
                     .map(this::progress)

@@ -51,7 +51,8 @@ final class InMemoryKeyTransaction implements KeyTransaction {
 
     private KeyRow withFirstPosition(KeyRow row) {
         long first = positionsOf(row.key()).findFirst().orElse(0L);
-        return new KeyRow(row.key(), row.owner(), row.dueAt(), row.failedPosition(), row.attempts(), first);
+        return new KeyRow(
+                row.key(), row.owner(), row.dueAt(), row.failedPosition(), row.attempts(), first, row.crashes());
     }
 
     private Stream<Long> positionsOf(String key) {

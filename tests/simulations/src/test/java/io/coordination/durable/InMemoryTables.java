@@ -53,18 +53,21 @@ final class InMemoryTables {
         final Map<String, KeyRow> keys = new TreeMap<>();
     }
 
-    record CursorId(boolean isHead, String listener, String node) {
+    /** @param kind null unless the listener and the node do not identify the cursor */
+    record CursorId(Kind kind, String listener, String node) {
 
-        static final CursorId HEAD = new CursorId(true, "", "");
+        static final CursorId HEAD = new CursorId(Kind.HEAD, "", "");
 
-        static final CursorId START = new CursorId(false, "", "");
+        static final CursorId START = new CursorId(null, "", "");
 
         static CursorId of(Cursor cursor) {
-            return new CursorId(cursor.kind() == Kind.HEAD, cursor.listener(), cursor.node());
+            return cursor.kind() == Kind.HEAD || cursor.kind() == Kind.PAUSE
+                    ? new CursorId(cursor.kind(), cursor.listener(), "")
+                    : new CursorId(null, cursor.listener(), cursor.node());
         }
 
         static CursorId of(ListenerName listener, String node) {
-            return new CursorId(false, listener.name(), node);
+            return new CursorId(null, listener.name(), node);
         }
     }
 

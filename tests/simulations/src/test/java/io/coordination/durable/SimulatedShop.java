@@ -23,6 +23,8 @@ import io.coordination.lock.LockManagerBuilder;
 import io.coordination.runtime.Observers;
 import io.coordination.test.VirtualTime;
 import io.coordination.time.Scheduler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -169,6 +171,7 @@ final class SimulatedShop {
 
         private final List<Runnable> overdueTasks = new ArrayList<>();
         private boolean isPaused;
+        private boolean isDead;
 
         private Instance(
                 String node,
@@ -181,7 +184,12 @@ final class SimulatedShop {
             DurableContext context = new DurableContext(
                     self,
                     codec,
-                    tables.store,
+                    new DurableStore(
+                            untilDead(TopicLog.class, tables.store.log()),
+                            untilDead(Cursors.class, tables.store.cursors()),
+                            untilDead(Deliveries.class, tables.store.deliveries()),
+                            untilDead(DeadLetterStore.class, tables.store.deadLetters()),
+                            tables.store.types()),
                     tableProblem,
                     new Observers<>(List.of()),
                     deadLetters::add,
@@ -215,6 +223,27 @@ final class SimulatedShop {
                     keptDeadLetters);
             Stream.of(subscribers).forEach(messages::subscribe);
             messages.start();
+        }
+
+        private <T> T untilDead(Class<T> port, T target) {
+            return port.cast(Proxy.newProxyInstance(
+                    port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> {
+                        if (isDead) {
+                            throw new IllegalStateException("The process has ended.");
+                        }
+                        try {
+                            return method.invoke(target, arguments);
+                        } catch (InvocationTargetException failure) {
+                            throw failure.getCause();
+                        }
+                    }));
+        }
+
+        /** Ends the process from within a listener. Its code unwinds, but no longer reaches the tables. */
+        void crash() {
+            isDead = true;
+            pause();
+            throw new OutOfMemoryError("simulated");
         }
 
         private Scheduler pausableScheduler() {

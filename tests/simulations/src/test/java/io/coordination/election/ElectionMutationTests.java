@@ -59,6 +59,42 @@ class ElectionMutationTests {
                                 "a leader steps down before its work has ended",
                                 ".* leads before the work of .* has ended.*",
                                 Mutant.NONE),
-                        new InjectedDefect("", Duration.ZERO)));
+                        new InjectedDefect("", Duration.ZERO)),
+                Arguments.of(
+                        new Mutation(
+                                "a winner without the store only causes another election",
+                                ".* there is no leader .* after the last fault",
+                                Mutant.of(
+                                        Election.class,
+                                        "if (view.isAlone() || lateWinner != null) {",
+                                        "backoff.reserve(null, now); if (view.isAlone()) {")),
+                        InjectedDefect.NONE),
+                Arguments.of(
+                        new Mutation(
+                                "an election lock whose holder is silent blocks the group",
+                                ".* there is no leader .* after the last fault",
+                                Mutant.of(Election.class, "void onLockBusy() {", "$0 onLockLost();")),
+                        InjectedDefect.NONE),
+                Arguments.of(
+                        new Mutation(
+                                "a process requests the lease although the store does not answer it",
+                                ".* there is no leader .* after the last fault",
+                                Mutant.of(Election.class, "isAnswered && isAwaitingProbe", "isAwaitingProbe")),
+                        InjectedDefect.NONE),
+                Arguments.of(
+                        new Mutation(
+                                "the pause after a failed election outlasts a lease",
+                                ".* there is no leader .* after the last fault",
+                                Mutant.of(
+                                        ElectionBackoff.class,
+                                        "endAt(now + PAUSE_AFTER_FAILURE_NANOS)",
+                                        "endAt(now + 2 * leaseNanos)")),
+                        InjectedDefect.NONE),
+                Arguments.of(
+                        new Mutation(
+                                "a winner that is shutting down acquires the lease",
+                                ".* becomes the leader while it is shutting down",
+                                Mutant.of(Election.class, "if (mayLead) {", "if (true) {")),
+                        InjectedDefect.NONE));
     }
 }

@@ -20,7 +20,11 @@ final class ElectionProcess {
     final int priority;
     final PausingTime time;
     final SimulatedLinks.Endpoint endpoint;
-    boolean isCutOffFromStore;
+    RemoteStore.Cut storeCut = RemoteStore.Cut.NONE;
+
+    /** Whether this process has begun to shut down. */
+    boolean isLeaving;
+
     private final ElectionWalk walk;
     private final InstanceCoordinator coordinator;
     private final long seenMessageCount;
@@ -39,8 +43,7 @@ final class ElectionProcess {
         this.seenMessageCount = walk.random.nextInt(3);
         DistributedLockManager locks = new LockManagerBuilder()
                 .process(self)
-                .store(new RemoteStore(
-                        walk.storeForProcess(), walk.time, time, walk.random.split(), () -> isCutOffFromStore))
+                .store(new RemoteStore(walk.storeForProcess(), walk.time, time, walk.random.split(), () -> storeCut))
                 .timeSource(time)
                 .scheduler(time)
                 .executor(time::execute)
@@ -91,6 +94,7 @@ final class ElectionProcess {
             if (isLeader()) {
                 walk.addTrace(self + " steps down");
                 walk.count("step-downs");
+                walk.onFault();
             }
             Object unused = coordinator.stepDown(ElectionWalk.GROUP);
         });
@@ -102,16 +106,38 @@ final class ElectionProcess {
                 Object unused = coordinator.handOver(ElectionWalk.GROUP, node);
                 walk.addTrace(self + " hands over to " + node);
                 walk.count("hand-overs");
+                walk.onFault();
             } catch (NotLeaderException | IllegalArgumentException rejected) {
                 walk.count("hand-overs refused");
             }
         });
     }
 
+    /** Shuts down as an application does: other work ends before the election, and the links close after it. */
     void leave() {
+        Runnable exit = () -> runLater(() -> walk.terminate(this));
         time.execute(() -> {
-            Object unused = coordinator.shutDown().thenRun(() -> walk.terminate(this));
+            if (!isLeaving) {
+                isLeaving = true;
+                coordinator.withdrawCandidacy();
+                runLater(() -> {
+                    walk.onFault();
+                    Object unused = coordinator.shutDown().thenRun(exit);
+                });
+            }
         });
+    }
+
+    private void runLater(Runnable action) {
+        time.at(
+                walk.time.nanos()
+                        + Duration.ofMillis(walk.random.nextInt(3_000)).toNanos(),
+                action);
+    }
+
+    /** Whether nothing keeps this process from leading. */
+    boolean isHealthy() {
+        return storeCut == RemoteStore.Cut.NONE && !isLeaving && !time.isPaused();
     }
 
     void runLeaderWork() {
@@ -143,9 +169,11 @@ final class ElectionProcess {
     }
 
     private final class CheckingObserver implements ElectionObserver {
+        private boolean holdsElectionLock;
 
         @Override
         public void phase(String group, Phase before, Phase now, String reason) {
+            holdsElectionLock = now == Phase.VOTING;
             walk.addTrace(self + " goes from " + before + " to " + now + ", because " + reason);
         }
 
@@ -159,6 +187,9 @@ final class ElectionProcess {
             if (leader.process().equals(self)) {
                 if (!isLeader()) {
                     walk.reportProblem(self + " reports that it leads, but has no lease");
+                }
+                if (isLeaving) {
+                    walk.reportProblem(self + " becomes the leader while it is shutting down");
                 }
                 walk.onElected(self, term);
             }
@@ -176,7 +207,9 @@ final class ElectionProcess {
 
         @Override
         public void decided(String group, ElectionResult result) {
-            walk.onDecided(result);
+            if (result.decidedBy().equals(self) && holdsElectionLock) {
+                walk.onDecided(result);
+            }
             if (result.decidedBy().equals(self)) {
                 checkWinner(result);
             }

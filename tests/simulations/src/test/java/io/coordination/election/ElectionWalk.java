@@ -3,12 +3,14 @@ package io.coordination.election;
 import io.coordination.ProcessId;
 import io.coordination.channel.SimulatedLinks;
 import io.coordination.election.GroupSettings.Preference;
+import io.coordination.election.RemoteStore.Cut;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +50,11 @@ final class ElectionWalk {
     private final Map<String, Long> incarnations = new HashMap<>();
     private final List<String> trace = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private final boolean hasReliableLinks;
     private boolean isHealed;
+
+    /** The last time at which a fault began or ended, there was a leader, or no process was healthy. */
+    private long progressAt;
 
     /**
      * A defect that applies to all processes of a walk.
@@ -67,6 +73,7 @@ final class ElectionWalk {
         this.random = new SplittableRandom(seed);
         double faultRate = random.nextDouble() * random.nextInt(2);
         this.links = new SimulatedLinks(time, random.split(), 0.2 * faultRate, 0.2 * faultRate, 0.1 * faultRate);
+        this.hasReliableLinks = faultRate == 0;
         this.lease = Duration.ofMillis(500 + random.nextInt(10_000));
         this.window = Duration.ofMillis(200 + random.nextInt(800));
         this.preference = random.nextBoolean() ? Preference.STICKY : Preference.PRIORITY;
@@ -83,8 +90,11 @@ final class ElectionWalk {
     void run() {
         nodes.forEach(this::start);
         for (int i = 0; i < STEPS; i++) {
+            if (random.nextInt(40) == 0) {
+                strikeAroundLeader();
+            }
             performRandomAction();
-            advance(random.nextInt(8) == 0 ? random.nextInt(15_000) : random.nextInt(500));
+            advance(random.nextInt(8) == 0 ? random.nextInt(20_000) : random.nextInt(500));
         }
         heal();
     }
@@ -94,6 +104,9 @@ final class ElectionWalk {
         String other = nodes.get(random.nextInt(nodes.size()));
         ElectionProcess process = running.get(node);
         int roll = random.nextInt(100);
+        if (roll < 50) {
+            onFault();
+        }
         if (process == null) {
             if (roll < 40) {
                 start(node);
@@ -107,26 +120,65 @@ final class ElectionWalk {
             addTrace(process.self + " is paused for " + nanos / NANOS_PER_MILLI + " ms");
             count("pauses");
             process.time.pause(nanos);
+            time.at(time.nanos() + nanos, this::onFault);
         } else if (roll < 30) {
             addTrace(node + " and " + other + " are cut off from each other");
             count("cuts");
             links.cut(node, other);
-        } else if (roll < 45) {
+        } else if (roll < 42) {
             links.restore(node, other);
         } else if (roll < 50) {
-            process.isCutOffFromStore = !process.isCutOffFromStore;
-            addTrace(process.self
-                    + (process.isCutOffFromStore ? " cannot reach the store" : " can reach the store again"));
+            process.storeCut = process.storeCut == Cut.NONE ? Cut.values()[1 + random.nextInt(2)] : Cut.NONE;
+            addTrace(process.self + " has the store cut " + process.storeCut);
+            count("store cuts " + process.storeCut);
         } else if (roll < 55) {
             process.stepDown();
         } else if (roll < 60) {
             process.handOver(other);
-        } else if (roll < 62) {
+        } else if (roll < 64) {
             addTrace(process.self + " leaves");
+            count("shutdowns");
             process.leave();
         } else {
             process.runLeaderWork();
         }
+    }
+
+    /** Combines faults that rarely coincide by chance, and then leaves the processes time to recover on their own. */
+    private void strikeAroundLeader() {
+        ElectionProcess leader = leader();
+        List<ElectionProcess> others = new ArrayList<>(running.values());
+        if (leader == null || !others.remove(leader) || others.isEmpty()) {
+            return;
+        }
+        others.sort(Comparator.comparingInt(process -> -process.priority));
+        ElectionProcess best = others.get(0);
+        int kind = random.nextInt(4);
+        addTrace("strikes around " + leader.self + " with combination " + kind);
+        onFault();
+        switch (kind) {
+            case 0 -> {
+                running.values().forEach(process -> process.storeCut = Cut.BOTH_WAYS);
+                others.get(others.size() - 1).storeCut = Cut.NONE;
+                if (random.nextBoolean()) {
+                    terminate(leader);
+                }
+            }
+            case 1 -> {
+                best.storeCut = Cut.ANSWERS;
+                terminate(leader);
+            }
+            case 2 -> {
+                running.values().forEach(process -> process.storeCut = Cut.BOTH_WAYS);
+                advance(lease.toMillis() + random.nextInt(5_000));
+                running.values().forEach(process -> process.storeCut = Cut.NONE);
+            }
+            default -> {
+                leader.stepDown();
+                time.at(time.nanos() + random.nextLong(30 * NANOS_PER_MILLI), best::leave);
+            }
+        }
+        advance(lease.toMillis() + 7_000);
     }
 
     private void start(String node) {
@@ -144,6 +196,7 @@ final class ElectionWalk {
     }
 
     void terminate(ElectionProcess process) {
+        onFault();
         process.time.kill();
         links.leave(process.endpoint);
         running.remove(process.self.nodeId(), process);
@@ -155,8 +208,9 @@ final class ElectionWalk {
     private void heal() {
         addTrace("heals");
         isHealed = true;
+        onFault();
         links.heal();
-        running.values().forEach(process -> process.isCutOffFromStore = false);
+        running.values().forEach(process -> process.storeCut = Cut.NONE);
         nodes.stream().filter(node -> !running.containsKey(node)).forEach(this::start);
         // Allow time for paused processes to resume, the last leader's lease to expire, the backoff to end, and an
         // election
@@ -206,13 +260,30 @@ final class ElectionWalk {
         for (long remaining = millis; remaining > 0; remaining -= 50) {
             time.advance(Duration.ofMillis(Math.min(remaining, 50)));
             count(leader() == null ? "checks without a leader" : "checks with a leader");
+            checkProgress();
             if (!problems.isEmpty()) {
                 throw createViolation(problems.get(0));
             }
         }
     }
 
+    /** A healthy process must lead within one lease plus 3 s after a fault. A lost message is a fault too. */
+    private void checkProgress() {
+        if (leader() != null || !hasReliableLinks || running.values().stream().noneMatch(ElectionProcess::isHealthy)) {
+            progressAt = time.nanos();
+        }
+        // The limit holds for the default window, and for a lease that outlasts three heartbeats of the leader
+        long limitMillis = Math.max(3_000, lease.toMillis()) + 3_000 + Math.max(0, window.toMillis() - 500);
+        if (time.nanos() - progressAt > limitMillis * NANOS_PER_MILLI) {
+            throw createViolation("there is no leader " + limitMillis + " ms after the last fault");
+        }
+    }
+
     // ---- reports from the processes
+
+    void onFault() {
+        progressAt = time.nanos();
+    }
 
     Collection<ElectionProcess> running() {
         return running.values();

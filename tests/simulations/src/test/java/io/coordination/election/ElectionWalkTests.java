@@ -14,10 +14,12 @@ class ElectionWalkTests {
      */
     private static final Map<String, Long> MIN_COUNTS = Map.ofEntries(
             Map.entry("terms", 5_000L),
-            Map.entry("elections", 5_000L),
+            Map.entry("elections", 3_000L),
             Map.entry("kills", 3_000L),
             Map.entry("pauses", 3_000L),
             Map.entry("cuts", 3_000L),
+            Map.entry("store cuts ANSWERS", 1_000L),
+            Map.entry("shutdowns", 1_000L),
             Map.entry("step-downs", 300L),
             Map.entry("hand-overs", 100L),
             Map.entry("work", 3_000L));

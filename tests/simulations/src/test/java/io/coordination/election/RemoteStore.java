@@ -9,11 +9,18 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import io.coordination.test.VirtualTime;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** One process's connection to the shared store, with latency and occasional outages. */
 final class RemoteStore implements LeaseStore {
+
+    enum Cut {
+        NONE,
+        BOTH_WAYS,
+        /** Requests take effect, but their answers are lost. */
+        ANSWERS
+    }
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -21,19 +28,15 @@ final class RemoteStore implements LeaseStore {
     private final VirtualTime time;
     private final PausingTime processTime;
     private final SplittableRandom random;
-    private final BooleanSupplier isCutOff;
+    private final Supplier<Cut> cut;
 
     RemoteStore(
-            LeaseStore store,
-            VirtualTime time,
-            PausingTime processTime,
-            SplittableRandom random,
-            BooleanSupplier isCutOff) {
+            LeaseStore store, VirtualTime time, PausingTime processTime, SplittableRandom random, Supplier<Cut> cut) {
         this.store = store;
         this.time = time;
         this.processTime = processTime;
         this.random = random;
-        this.isCutOff = isCutOff;
+        this.cut = cut;
     }
 
     @Override
@@ -65,15 +68,19 @@ final class RemoteStore implements LeaseStore {
             }
         };
         processTime.at(time.now().nanos() + 500 * NANOS_PER_MILLI, () -> replyOnce.accept(timeoutAnswer));
-        runAfterNetworkDelay(() -> request.accept(
-                answer -> runAfterNetworkDelay(() -> processTime.execute(() -> replyOnce.accept(answer)))));
+        Consumer<A> respond = answer -> {
+            if (cut.get() == Cut.NONE) {
+                runAfterNetworkDelay(() -> processTime.execute(() -> replyOnce.accept(answer)));
+            }
+        };
+        if (cut.get() != Cut.BOTH_WAYS) {
+            runAfterNetworkDelay(() -> request.accept(respond));
+        }
     }
 
     /** Delays an action on the network, which keeps running while processes are paused. */
     private void runAfterNetworkDelay(Runnable action) {
-        if (!isCutOff.getAsBoolean()) {
-            time.at(time.now().nanos() + (long) (NANOS_PER_MILLI * (0.2 + 3 * random.nextDouble())), action);
-        }
+        time.at(time.now().nanos() + (long) (NANOS_PER_MILLI * (0.2 + 3 * random.nextDouble())), action);
     }
 
     private static Exception timeoutException() {

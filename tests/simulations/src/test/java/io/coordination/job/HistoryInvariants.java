@@ -36,6 +36,12 @@ final class HistoryInvariants {
         return earliestTick;
     }
 
+    void onEntriesWritten(List<JobRun> entries) {
+        lastRuns.addAll(0, entries);
+        lastRuns.subList(Math.min(HISTORY_SIZE, lastRuns.size()), lastRuns.size())
+                .clear();
+    }
+
     /** Called when the instance that ran the job has recorded the end of its run. */
     void onEndRecorded(Attempt attempt, JobRun run) {
         context.require(
@@ -64,10 +70,7 @@ final class HistoryInvariants {
     private void add(Attempt attempt, JobRun run) {
         attempt.recordedOutcome = run.outcome();
         attempt.wasConsideredCrashed |= run.outcome() == Outcome.CRASHED;
-        lastRuns.add(0, run);
-        if (lastRuns.size() > HISTORY_SIZE) {
-            lastRuns.remove(HISTORY_SIZE);
-        }
+
         if (run.outcome() == Outcome.SUCCEEDED) {
             lastSuccess = attempt.endedAt;
             failuresSinceSuccess.clear();

@@ -11,6 +11,7 @@ final class JobMutations {
     private static final String SECOND_CLAIM = "a claim replaces another claim";
     private static final String FALSE_CRASH = "a healthy instance is considered crashed";
     private static final String EARLY_CRASH = "a crash is recorded within the lease";
+    private static final String CRASH_BLOCKS = "a crashed run blocks its job for more than a lease";
     private static final String TICK_TOO_SOON = "a tick follows the previous tick too soon";
     private static final String TICK_LOST = "a tick is lost although retries and catch-up are enabled";
     private static final String TICK_MISSED = "a tick is missed although an instance and the store are available";
@@ -24,7 +25,7 @@ final class JobMutations {
     private JobMutations() {}
 
     static Stream<Mutation> all() {
-        return Stream.of(claimMutations(), crashMutations(), tickMutations(), reportMutations())
+        return Stream.of(claimMutations(), crashMutations(), tickMutations(), pauseMutations(), reportMutations())
                 .flatMap(mutations -> mutations);
     }
 
@@ -80,8 +81,8 @@ final class JobMutations {
                         "a run is missing from the history",
                         Mutant.of(
                                 JobWorker.class,
-                                ".filter(DueJob::isCurrent).forEach(dueJob -> dueJob.job.onRead(",
-                                ".forEach(dueJob -> dueJob.job.onRead(")));
+                                ".filter(DueJob::isCurrent).filter(dueJob -> requested",
+                                ".filter(dueJob -> requested")));
     }
 
     private static Stream<Mutation> crashMutations() {
@@ -96,27 +97,37 @@ final class JobMutations {
                 new Mutation(
                         "a heartbeat does not reset the crash timeout",
                         EARLY_CRASH,
-                        Mutant.of(JobView.class, "&& storedVersion == version", "")),
+                        Mutant.of(JobView.class, "if (storedVersion == version) {", "if (readAt != null) {")),
                 new Mutation(
                         "a crash is assumed after half a lease",
                         EARLY_CRASH,
-                        Mutant.of(JobView.class, "unchangedNanos >= leaseNanos", "unchangedNanos >= leaseNanos / 2")),
+                        Mutant.of(JobView.class, "leaseNanos - unchangedNanos", "leaseNanos / 2 - unchangedNanos")),
                 new Mutation(
                         "an outage counts toward the crash timeout",
                         FALSE_CRASH,
-                        Mutant.of(JobView.class, "isReachable && storedVersion", "storedVersion")
-                                .and(JobView.class, "leaseNanos / 2", "isReachable ? $0 : Long.MAX_VALUE")),
+                        Mutant.of(
+                                        JobView.class,
+                                        "isReachable ? measureUnchanged(storedVersion, now) : 0",
+                                        "measureUnchanged(storedVersion, now)")
+                                .and(
+                                        JobView.class,
+                                        "sinceLastRead, leaseNanos / 2",
+                                        "sinceLastRead, isReachable ? leaseNanos / 2 : Long.MAX_VALUE")),
                 new Mutation(
                         "a pause of all instances counts toward the crash timeout",
                         FALSE_CRASH,
                         Mutant.of(
                                 JobView.class,
-                                "Math.min(now.nanos() - readAt, leaseNanos / 2)",
-                                "now.nanos() - readAt")),
+                                "Math.min(sinceLastRead, leaseNanos / 2)",
+                                "(readAt == null ? 0 : sinceLastRead)")),
+                new Mutation(
+                        "a new instance waits a whole lease for an old crash",
+                        CRASH_BLOCKS,
+                        Mutant.of(JobView.class, "readAt == null ? Long.MAX_VALUE", "readAt == null ? 0")),
                 new Mutation(
                         "a crash is never assumed",
-                        "a claim stays in the store",
-                        Mutant.of(JobView.class, "unchangedNanos >= leaseNanos", "false")),
+                        CRASH_BLOCKS,
+                        Mutant.of(JobView.class, "leaseNanos - unchangedNanos", "leaseNanos")),
                 new Mutation(
                         "retries have no limit",
                         "a tick runs more often than retriesAfterCrash allows",
@@ -202,8 +213,30 @@ final class JobMutations {
                         Mutant.of(JobStateMachine.class, "timetable.capMissedUntil(now.time());", "")));
     }
 
+    private static Stream<Mutation> pauseMutations() {
+        return Stream.of(
+                new Mutation(
+                        "a call that has waited for its thread ignores a pause",
+                        "a tick is claimed during a pause",
+                        Mutant.of(
+                                JobStateMachine.class,
+                                "timetable.isEmpty() || state.isPaused()",
+                                "timetable.isEmpty()")),
+                new Mutation(
+                        "a resume leaves the cursors as they are",
+                        "a tick of a pause is caught up",
+                        Mutant.of(
+                                SkippedTicks.class,
+                                "timetable.withoutPastTicks(paused.withPause(null), now)",
+                                "paused.withPause(null)")));
+    }
+
     private static Stream<Mutation> reportMutations() {
         return Stream.of(
+                new Mutation(
+                        "the ticks before a late run are not recorded",
+                        "the history has a wrong number of skipped ticks",
+                        Mutant.of(SkippedTicks.class, "passed.headSet(tick)", "passed.headSet(Instant.MIN)")),
                 new Mutation(
                         "an end is written again after a lost response",
                         "a run is recorded twice",

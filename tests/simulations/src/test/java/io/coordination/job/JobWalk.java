@@ -31,13 +31,14 @@ final class JobWalk {
         PAUSE,
         DISCONNECT,
         FLAKY_NETWORK,
+        LOST_ANSWERS,
         OUTAGE,
         PAUSE_ALL,
         KILL_ALL,
         BUSY_THREAD,
         DECLINING,
         CLOCK_STEP,
-        MANUAL_RUN
+        OPERATOR
     }
 
     private static final List<Fault> FAULTS = List.of(
@@ -50,6 +51,7 @@ final class JobWalk {
             Fault.DISCONNECT,
             Fault.DISCONNECT,
             Fault.FLAKY_NETWORK,
+            Fault.LOST_ANSWERS,
             Fault.OUTAGE,
             Fault.OUTAGE,
             Fault.PAUSE_ALL,
@@ -57,7 +59,7 @@ final class JobWalk {
             Fault.BUSY_THREAD,
             Fault.DECLINING,
             Fault.CLOCK_STEP,
-            Fault.MANUAL_RUN);
+            Fault.OPERATOR);
 
     final Scenario scenario;
     final SimulationContext context;
@@ -69,6 +71,9 @@ final class JobWalk {
     private final List<SimulatedInstance> instances = new ArrayList<>();
     private final long lease;
     private final long faultsEndAt;
+    /** Whether operators pause jobs instead of running them, because a pause cancels a requested run. */
+    private final boolean pausesJobs;
+
     private int nextInstanceNumber;
     private long lastManualRunAt;
 
@@ -80,6 +85,7 @@ final class JobWalk {
     JobWalk(Scenario scenario, long seed, Map<String, Integer> counts, @Nullable StringBuilder trace) {
         this.scenario = scenario;
         lease = scenario.lease();
+        pausesJobs = seed % 3 == 2;
         faultsEndAt = scenario.start() + scenario.length();
         context = new SimulationContext(seed, scenario.start(), counts, trace);
         store = new SimulatedStore(
@@ -111,6 +117,9 @@ final class JobWalk {
         invariantsByJob.values().forEach(this::expectNextTick);
         context.advance(Duration.ofMillis(scenario.length() + scenario.quietPeriod()));
         invariantsByJob.values().forEach(job -> job.requireAllTicksUntil(faultsEndAt));
+        invariantsByJob
+                .values()
+                .forEach(job -> job.skips.requireAllCountedUntil(faultsEndAt + scenario.quietPeriod() * 2 / 3));
         instances.forEach(instance ->
                 context.require(!instance.hasPendingManualRun(), "a manual run never starts", instance.machine.name));
         context.throwIfViolated();
@@ -140,8 +149,21 @@ final class JobWalk {
         context.scheduleAt(due + MAX_CLAIM_DELAY_MILLIS + maxTimerDrift(due - context.now()), () -> {
             findInstanceHealthySince(since - job.job.initialDelay())
                     .ifPresent(instance -> job.requireClaimSince(since, instance.machine));
+            // Only frequent ticks make an instance look at the job within a lease
+            if (expected.nextTick(context.now(), context.now()) < context.now() + lease) {
+                job.requireCrashNoticed(
+                        writtenAt -> instances.stream().anyMatch(instance -> hasWatched(instance, writtenAt)));
+            }
             expectNextTick(job);
         });
+    }
+
+    /** An instance that has started since the given time needs two seconds, however old the claim is. */
+    private boolean hasWatched(SimulatedInstance instance, long since) {
+        long startedAt = instance.machine.startedAt;
+        return haltedUntil < Math.max(startedAt, since) - RECOVERY_MILLIS
+                && instance.isHealthySince(Math.max(startedAt + 1, since - RECOVERY_MILLIS))
+                && startedAt < context.now() - 2_000;
     }
 
     /** Returns how much a slow monotonic clock can delay a timer. */
@@ -217,6 +239,10 @@ final class JobWalk {
                 machine.flakyUntil = Math.max(machine.flakyUntil, until);
                 machine.markIsolatedUntil(until);
             }
+            case LOST_ANSWERS -> {
+                machine.answersLostUntil = Math.max(machine.answersLostUntil, until);
+                machine.markIsolatedUntil(until);
+            }
             case OUTAGE -> injectGlobalFault(until, () -> store.unavailableUntil = until);
             case PAUSE_ALL -> injectGlobalFault(until, () -> pauseAll(until));
             case KILL_ALL ->
@@ -227,7 +253,28 @@ final class JobWalk {
                 machine.markFaultyUntil(until);
             }
             case CLOCK_STEP -> machine.stepWallClock();
-            case MANUAL_RUN -> machine.execute(() -> runNow(instance));
+            case OPERATOR -> machine.execute(() -> operate(instance, duration));
+        }
+    }
+
+    private void operate(SimulatedInstance instance, long duration) {
+        if (!pausesJobs) {
+            runNow(instance);
+            return;
+        }
+        String job = context.pickRandom(scenario.jobs()).name();
+        instance.pause(job);
+        // The pause may be written late
+        context.scheduleAfter(duration, () -> resume(job, context.now() + 4 * lease));
+    }
+
+    private void resume(String job, long watchUntil) {
+        if (invariantsOf(job).isPaused && !instances.isEmpty()) {
+            SimulatedInstance instance = context.pickRandom(instances);
+            instance.machine.execute(() -> instance.resume(job));
+        }
+        if (invariantsOf(job).isPaused || context.now() < watchUntil) {
+            context.scheduleAfter(lease / 3, () -> resume(job, watchUntil));
         }
     }
 

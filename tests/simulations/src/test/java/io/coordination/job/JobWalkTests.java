@@ -67,7 +67,15 @@ class JobWalkTests {
                         "busy locks",
                         "calls that wait for a thread",
                         "overlapping calls of one instance"));
-        assertOccurred(counts, SEEDS / 3, Stream.of("false suspicions", "manual runs", "STOP", "DECLINING"));
+        assertOccurred(
+                counts,
+                SEEDS / 3,
+                Stream.of("false suspicions", "manual runs", "STOP", "DECLINING", "LOST_ANSWERS", "job resumes"));
+        assertOccurred(
+                counts,
+                1,
+                Stream.of("STILL_RUNNING", "CRASH", "STORE_UNAVAILABLE", "NO_INSTANCE", "PAUSED")
+                        .map(reason -> "skips for " + reason));
     }
 
     private static Map<String, Integer> runWalks(LongFunction<Scenario> scenarios, int seeds) {

@@ -22,6 +22,7 @@ final class Machine implements TimeSource, Scheduler {
     long pausedUntil;
     long disconnectedUntil;
     long flakyUntil;
+    long answersLostUntil;
     boolean isDead;
 
     private final SimulationContext context;

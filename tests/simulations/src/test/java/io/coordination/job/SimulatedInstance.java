@@ -177,6 +177,23 @@ final class SimulatedInstance implements JobStore {
         registry.runNow(job);
     }
 
+    /** Does not wait for a run that is beginning, because that would block the only thread. */
+    void pause(String job) {
+        operate(() -> registry.pauses.pause(registry.require(job), "operator"));
+    }
+
+    void resume(String job) {
+        operate(() -> registry.resume(job));
+    }
+
+    private void operate(Runnable action) {
+        try {
+            action.run();
+        } catch (SimulatedStore.NoResponseException failure) {
+            context.count("failed operator actions");
+        }
+    }
+
     boolean hasPendingManualRun() {
         return !requestedManualRuns.isEmpty();
     }
@@ -206,7 +223,12 @@ final class SimulatedInstance implements JobStore {
 
     @Override
     public Rows read(List<String> jobs) {
-        return isInspecting ? walk.store.backingStore.read(jobs) : walk.store.read(machine, jobs);
+        if (isInspecting) {
+            return walk.store.backingStore.read(jobs);
+        }
+        Rows rows = walk.store.read(machine, jobs);
+        jobs.forEach(job -> walk.invariantsOf(job).onRead(machine));
+        return rows;
     }
 
     @Override

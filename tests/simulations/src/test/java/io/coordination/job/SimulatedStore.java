@@ -92,7 +92,7 @@ final class SimulatedStore {
                 throw timeOut(caller);
             }
             T response = request.get();
-            if (!transmit(caller)) {
+            if (!transmit(caller) || context.now() < caller.answersLostUntil) {
                 context.count("lost responses");
                 throw timeOut(caller);
             }
@@ -137,7 +137,7 @@ final class SimulatedStore {
         }
     }
 
-    private static final class NoResponseException extends RuntimeException {
+    static final class NoResponseException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 

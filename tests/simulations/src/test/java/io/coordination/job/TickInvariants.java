@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +23,14 @@ final class TickInvariants {
 
     final WalkJob job;
     final HistoryInvariants history;
+    final SkipInvariants skips;
 
     private final SimulationContext simulation;
     private final long lease;
     private final NavigableMap<Long, List<Attempt>> scheduledAttempts = new TreeMap<>();
     private final Map<Long, List<Attempt>> manualAttempts = new HashMap<>();
     private final Map<Machine, Attempt> lastClaims = new HashMap<>();
+    private final Map<Machine, Long> firstReadsSinceWrite = new HashMap<>();
     private final List<Attempt> activeAttempts = new ArrayList<>();
 
     /** The attempt whose claim is currently stored in the job's row. */
@@ -36,13 +39,21 @@ final class TickInvariants {
     private @Nullable Attempt lastRecorded;
     private long createdAt = Long.MAX_VALUE;
     private long writtenAt;
+
+    /** When the last write was sent. It may have arrived much later. */
+    private long sentAt;
+
     private long occupiedUntil;
+    private long pauseChangedAt;
+    private long resumedAt;
+    boolean isPaused;
 
     TickInvariants(SimulationContext simulation, WalkJob job, long lease) {
         this.simulation = simulation;
         this.job = job;
         this.lease = lease;
         history = new HistoryInvariants(simulation, job);
+        skips = new SkipInvariants(simulation, job);
     }
 
     private List<Attempt> attemptsOf(JobTick tick) {
@@ -55,8 +66,11 @@ final class TickInvariants {
     void onWrite(Machine writer, Change change) {
         simulation.log(() -> writer.name + " writes " + job.name() + ": "
                 + (change.history() + change.next().state()).replace("\n", " | "));
-        JobFormat.parseHistory(change.history()).forEach(run -> onRunRecorded(writer, run));
-        Claim running = JobFormat.parseState(job.name(), change.next()).running();
+        JobState state = JobFormat.parseState(job.name(), change.next());
+        List<JobRun> entries = JobFormat.parseHistory(change.history());
+        history.onEntriesWritten(entries);
+        skips.onWrite(state, entries).ifPresent(run -> onRunRecorded(writer, run));
+        Claim running = state.running();
         Attempt previous = storedAttempt;
         if (previous != null && !previous.claim.isSameAs(running)) {
             simulation.require(running == null, "a claim replaces another claim", previous);
@@ -80,13 +94,22 @@ final class TickInvariants {
                         || storedAttempt.equals(lastRecorded),
                 "a crashed run claims the job again after a later run",
                 job.name());
+        if (state.isPaused() != isPaused) {
+            isPaused = state.isPaused();
+            pauseChangedAt = simulation.now();
+            resumedAt = change.next().version();
+            simulation.count(isPaused ? "job pauses" : "job resumes");
+        }
         writtenAt = simulation.now();
+        sentAt = change.next().version();
+        firstReadsSinceWrite.clear();
         createdAt = Math.min(createdAt, writtenAt);
     }
 
     private Attempt onClaim(Attempt attempt) {
         List<Attempt> earlier = attemptsOf(attempt.claim.tick());
         simulation.require(attempt.tick() <= simulation.now() + TOLERANCE_MILLIS, "a tick runs early", attempt);
+        simulation.require(!isPaused, "a tick is claimed during a pause", attempt);
         if (attempt.isRetry()) {
             simulation.require(
                     earlier.stream().anyMatch(other -> other.recordedOutcome == Outcome.CRASHED),
@@ -110,6 +133,7 @@ final class TickInvariants {
                 attempt);
         if (job.expected() instanceof ExpectedTicks.FixedTimes fixedTimes) {
             simulation.require(fixedTimes.times().contains(tick), "a tick is not in the schedule", attempt);
+            simulation.require(tick >= resumedAt - TOLERANCE_MILLIS, "a tick of a pause is caught up", attempt);
             simulation.require(job.catchUp() > 0 || tick >= since, "a missed tick runs without catchUp", attempt);
         }
         // The limit applies to each schedule
@@ -139,16 +163,27 @@ final class TickInvariants {
             history.onEndRecorded(attempt, run);
         } else {
             simulation.require(
-                    simulation.now() - writtenAt >= lease - TOLERANCE_MILLIS,
+                    simulation.now() - sentAt >= lease - TOLERANCE_MILLIS,
                     "a crash is recorded within the lease",
                     attempt);
             simulation.require(
-                    !attempt.isConfirmed || attempt.machine.isolatedUntil >= writtenAt,
+                    !attempt.isConfirmed
+                            || attempt.machine.isolatedUntil >= sentAt - TOLERANCE_MILLIS
+                            || hasMissedOutage(writer),
                     "a healthy instance is considered crashed",
                     attempt);
             simulation.count(attempt.machine.isDead ? "crashes" : "false suspicions");
             history.onCrashSuspected(attempt, run);
         }
+    }
+
+    void onRead(Machine reader) {
+        firstReadsSinceWrite.putIfAbsent(reader, simulation.now());
+    }
+
+    /** An instance that first sees a claim when it is already old cannot know whether an outage has silenced its owner. */
+    private boolean hasMissedOutage(Machine observer) {
+        return firstReadsSinceWrite.getOrDefault(observer, 0L) > sentAt + lease / 2;
     }
 
     /** Called when {@link Firing#begin} has returned this tick. Returns null after a violation. */
@@ -207,9 +242,26 @@ final class TickInvariants {
         removeEndedRuns();
         simulation.count("on-time ticks");
         simulation.require(
-                storedAttempt != null || occupiedUntil >= time - TOLERANCE_MILLIS,
+                storedAttempt != null
+                        || occupiedUntil >= time - TOLERANCE_MILLIS
+                        || isPaused
+                        || pauseChangedAt >= time - lease,
                 "a tick is missed although an instance and the store are available",
                 job.name() + " on " + healthyMachine.name);
+    }
+
+    /**
+     * Requires that a dead instance does not keep its claim for much more than a lease.
+     *
+     * @param isWatchedSince tests whether a healthy instance has had time to notice a claim written at the given time
+     */
+    void requireCrashNoticed(LongPredicate isWatchedSince) {
+        if (storedAttempt != null && storedAttempt.machine.isDead && simulation.now() - writtenAt > lease + 1_000) {
+            simulation.require(
+                    !isWatchedSince.test(writtenAt),
+                    "a crashed run blocks its job for more than a lease",
+                    storedAttempt);
+        }
     }
 
     /**
@@ -219,7 +271,7 @@ final class TickInvariants {
     void requireAllTicksUntil(long time) {
         simulation.require(
                 storedAttempt == null || storedAttempt.claimedAt() > time, "a claim stays in the store", job.name());
-        if (!job.hasRetriesAndCatchUp()) {
+        if (!job.hasRetriesAndCatchUp() || pauseChangedAt > 0) {
             return;
         }
         long first = job.expected() instanceof ExpectedTicks.FixedTimes

@@ -125,7 +125,7 @@ final class InMemoryJournal implements Journal {
 
     @Override
     public boolean cleanUp() {
-        return atomically(() -> tables.deleteStepsWithoutRoot() || tables.deleteExpiredSteps());
+        return atomically(() -> tables.deleteOrphans() || tables.deleteExpiredSteps());
     }
 
     private final class OpenTransaction implements Transaction {

@@ -172,7 +172,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
 
     @Override
     public boolean cleanUp() {
-        boolean unused = poll(walk.tables::deleteStepsWithoutRoot);
+        boolean unused = poll(walk.tables::deleteOrphans);
         return !(walk.hasLongRetention && walk.hasFaultyRollbacks) && poll(walk.tables::deleteExpiredSteps);
     }
 }

@@ -253,7 +253,8 @@ final class SimulatedTables {
         return attempts;
     }
 
-    boolean deleteStepsWithoutRoot() {
+    boolean deleteOrphans() {
+        ends.keySet().retainAll(rows.keySet());
         return deleteAll(row -> row.progress.state() == Progress.State.NESTED && !hasOpenRoot(row));
     }
 

@@ -144,8 +144,8 @@ public record JournalChanges(JournalTables tables, Duration retention) {
         partition(ids).forEach(chunk -> statements.execute(DurableTables.deleteSql(statements.dialect, table, chunk)));
     }
 
-    /** Deletes a batch of expired rows, and returns whether more expired rows may remain. */
-    public boolean cleanUp() {
+    /** Deletes the given end records and a batch of expired rows. Returns whether more expired rows may remain. */
+    public boolean cleanUp(List<String> orphanedEnds) {
         String scope = tables.rows.scope;
         List<String> expiredSteps = tables.query(
                 Purpose.OTHER,
@@ -163,9 +163,10 @@ public record JournalChanges(JournalTables tables, Duration retention) {
                                 + dialect.limit(CHUNK_SIZE),
                         Sql.toMicros(Duration.ofHours(1))),
                 DurableTables::mapString);
-        if (!expiredSteps.isEmpty() || !expiredOwners.isEmpty()) {
+        if (!expiredSteps.isEmpty() || !expiredOwners.isEmpty() || !orphanedEnds.isEmpty()) {
             tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
                 deleteSteps(statements, expiredSteps.stream().sorted().toList());
+                delete(statements, tables.end, orphanedEnds);
                 delete(statements, tables.owner, expiredOwners);
                 return true;
             });

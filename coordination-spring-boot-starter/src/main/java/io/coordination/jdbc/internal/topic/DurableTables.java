@@ -52,6 +52,9 @@ public final class DurableTables {
     public final String key;
     public final String deadLetter;
     public final String scope;
+    /** The scope of the cursors that release 0.3 must not read, because it fails on an unknown kind. */
+    final String pauseScope;
+
     public final HeadersColumn headers;
     final TableLocation location;
 
@@ -68,6 +71,7 @@ public final class DurableTables {
         key = outbox.name() + "_key";
         deadLetter = outbox.name() + "_dead_letter";
         scope = scopeOf(outbox, cluster);
+        pauseScope = id("", "pauses");
         tables = new TableSet(Feature.TOPICS, outbox.name());
         database = new Database(connections, TIMEOUT, tables);
         bulkDatabase = tables.in(applicationDataSource, BULK_TIMEOUT);
@@ -117,9 +121,11 @@ public final class DurableTables {
     }
 
     String id(Cursor cursorKey) {
-        return cursorKey.kind() == Kind.HEAD
-                ? topicId(cursorKey.topic())
-                : id(cursorKey.topic(), cursorKey.listener(), cursorKey.node());
+        return switch (cursorKey.kind()) {
+            case HEAD -> topicId(cursorKey.topic());
+            case PAUSE -> id(cursorKey.topic(), cursorKey.listener(), "", "", "", "");
+            default -> id(cursorKey.topic(), cursorKey.listener(), cursorKey.node());
+        };
     }
 
     /**

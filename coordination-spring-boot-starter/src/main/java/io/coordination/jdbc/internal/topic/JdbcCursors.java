@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Stores the cursors of durable topics in a table. A change to a topic locks the row of its start cursor. */
 public final class JdbcCursors implements Cursors {
@@ -40,8 +41,10 @@ public final class JdbcCursors implements Cursors {
     @Override
     public List<TopicProgress> queryProgress(String node, Collection<ListenerName> listeners) {
         tables.headers.refresh();
-        List<String> ids =
-                listeners.stream().map(listener -> tables.id(listener, node)).toList();
+        List<String> ids = listeners.stream()
+                .flatMap(listener -> Stream.of(tables.id(listener, node), tables.id(listener.topic(), "", node)))
+                .distinct()
+                .toList();
         List<CursorRow> cursorRows = tables.runWithoutTransaction(statements -> {
             Dialect dialect = statements.dialect;
             if (!ids.isEmpty()) {
@@ -67,8 +70,9 @@ public final class JdbcCursors implements Cursors {
                         + "), "
                         + "(select k.due_at from " + tables.key
                         + " k where k.listener_id = c.id order by k.listener_id, k.due_at" + dialect.limit(1) + ")"
-                        + " from " + tables.cursor + " c where c.scope_id = ?",
-                tables.scope);
+                        + " from " + tables.cursor + " c where c.scope_id in (?, ?)",
+                tables.scope,
+                tables.pauseScope);
     }
 
     private static CursorRow mapCursorRow(ResultSet row, int index) throws SQLException {
@@ -151,7 +155,7 @@ public final class JdbcCursors implements Cursors {
                 "insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS
                         + ") values (?, ?, ?, ?, ?, ?, ?, ?)",
                 tables.id(cursor),
-                tables.scope,
+                cursor.isAboutPauses() ? tables.pauseScope : tables.scope,
                 cursor.kind().name(),
                 cursor.topic(),
                 cursor.listener(),

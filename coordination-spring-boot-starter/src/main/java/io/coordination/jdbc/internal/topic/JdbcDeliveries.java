@@ -9,6 +9,7 @@ import io.coordination.durable.LogEntry;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.ListenerConnections;
 import io.coordination.jdbc.internal.transaction.ListenerTransaction;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.time.Duration;
@@ -23,6 +24,7 @@ public final class JdbcDeliveries implements Deliveries {
 
     private static final Duration COMMIT_ALLOWANCE = Duration.ofSeconds(30);
 
+    private final ListenerConnections connections = new ListenerConnections();
     private final DurableTables tables;
     private final CallersTransaction transaction;
     private final Supplier<PlatformTransactionManager> transactionManager;
@@ -74,6 +76,7 @@ public final class JdbcDeliveries implements Deliveries {
             return ListenerTransaction.of(call)
                     .execute(
                             transactionManager.get(),
+                            connections,
                             TransactionDefinition.PROPAGATION_REQUIRED,
                             call,
                             (status, callListener) -> {

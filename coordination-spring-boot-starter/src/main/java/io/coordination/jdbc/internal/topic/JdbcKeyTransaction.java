@@ -8,11 +8,15 @@ import io.coordination.durable.LogEntry;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.sql.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +25,9 @@ import java.util.stream.Stream;
  * only by id.
  */
 final class JdbcKeyTransaction implements KeyTransaction {
+
+    /** The number of crashes follows the owner, because release 0.3 has no column for it. */
+    private static final Pattern OWNER_WITH_CRASHES = Pattern.compile("(.*) \\+(\\d+)");
 
     private final DurableTables tables;
     private final Statements statements;
@@ -71,15 +78,24 @@ final class JdbcKeyTransaction implements KeyTransaction {
                         + dialect.limit(1) + ") from "
                         + tables.key + " k where ")
                 .add(condition);
-        return statements.query(
-                sql,
-                (row, index) -> new KeyRow(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getLong(3),
-                        row.getLong(4),
-                        row.getInt(5),
-                        row.getLong(6)));
+        return statements.query(sql, JdbcKeyTransaction::mapKeyRow);
+    }
+
+    private static KeyRow mapKeyRow(ResultSet row, int index) throws SQLException {
+        Matcher owner = OWNER_WITH_CRASHES.matcher(row.getString(2));
+        boolean hasCrashes = owner.matches();
+        return new KeyRow(
+                row.getString(1),
+                hasCrashes ? owner.group(1) : row.getString(2),
+                row.getLong(3),
+                row.getLong(4),
+                row.getInt(5),
+                row.getLong(6),
+                hasCrashes ? Integer.parseInt(owner.group(2)) : 0);
+    }
+
+    private static String formatOwner(KeyRow row) {
+        return row.crashes() == 0 ? row.owner() : row.owner() + " +" + row.crashes();
     }
 
     @Override
@@ -144,7 +160,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
                 tables.key + " (id, listener_id, owner, due_at, failed_position, attempts)",
                 rowsToWrite.stream()
                         .map(row -> List.<Object>of(
-                                row.key(), listenerId, row.owner(), row.dueAt(), row.failedPosition(), (long)
+                                row.key(), listenerId, formatOwner(row), row.dueAt(), row.failedPosition(), (long)
                                         row.attempts()))
                         .toList());
     }

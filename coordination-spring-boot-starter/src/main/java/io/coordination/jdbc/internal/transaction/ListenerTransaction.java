@@ -61,7 +61,11 @@ public record ListenerTransaction(
 
     /** Runs the work in a transaction with the given propagation. Throws the listener's exception unchanged. */
     public boolean execute(
-            PlatformTransactionManager defaultManager, int propagation, Inbox.Handling handling, Work work)
+            PlatformTransactionManager defaultManager,
+            ListenerConnections connections,
+            int propagation,
+            Inbox.Handling handling,
+            Work work)
             throws Exception {
         PlatformTransactionManager chosen = manager == null ? defaultManager : manager;
         if (chosen instanceof ConfigurableTransactionManager configurable) {
@@ -70,9 +74,20 @@ public record ListenerTransaction(
         DefaultTransactionDefinition effective = new DefaultTransactionDefinition(definition);
         effective.setPropagationBehavior(propagation);
         effective.setReadOnly(false);
+        TransactionTemplate template = new TransactionTemplate(chosen, effective);
         try {
-            return Boolean.TRUE.equals(new TransactionTemplate(chosen, effective)
-                    .execute(status -> work.run(status, () -> callListener(handling, status))));
+            if (!(handling instanceof HandlerInvocation invocation)) {
+                return Boolean.TRUE.equals(
+                        template.execute(status -> work.run(status, () -> callListener(handling, status))));
+            }
+            return connections.run(
+                    chosen,
+                    invocation,
+                    beforeListener -> Boolean.TRUE.equals(template.execute(status -> work.run(status, () -> {
+                        beforeListener.run();
+                        invocation.precondition().run();
+                        callListener(invocation.call(), status);
+                    }))));
         } catch (CheckedFailure checked) {
             throw checked.failure;
         }

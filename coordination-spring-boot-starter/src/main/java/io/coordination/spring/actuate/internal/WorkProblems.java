@@ -7,15 +7,19 @@ import io.coordination.spring.actuate.DurableReport;
 import io.coordination.spring.actuate.DurableReport.ListenerRow;
 import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
 import io.coordination.spring.actuate.JobsReport.JobRow;
+import io.coordination.spring.actuate.JobsReport.RunRow;
 import io.coordination.spring.actuate.JournalReport;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
+import io.coordination.spring.actuate.PauseRow;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -36,10 +40,22 @@ public final class WorkProblems {
 
     public static Stream<Found<ListenerRow>> backlogs(DurableReport report) {
         return report.listeners().stream()
-                .filter(row -> row.messages() > 0)
-                .filter(row -> row.instances().isEmpty() || row.oldest().compareTo(BACKLOG_AGE_THRESHOLD) >= 0)
+                .filter(row -> row.pause() != null || isBehind(row))
                 .sorted(Comparator.comparing(ListenerRow::oldest).reversed())
                 .map(WorkProblems::backlog);
+    }
+
+    private static boolean isBehind(ListenerRow row) {
+        return row.messages() > 0 && (row.instances().isEmpty() || row.oldest().compareTo(BACKLOG_AGE_THRESHOLD) >= 0);
+    }
+
+    private static String describe(PauseRow pause) {
+        return "was paused by " + pause.by() + " at " + pause.since().truncatedTo(ChronoUnit.SECONDS)
+                + (pause.ignored() ? ", but an instance of release 0.3 runs it anyway" : "");
+    }
+
+    private static String remedyFor(PauseRow pause) {
+        return pause.ignored() ? "Update or stop the instances of release 0.3." : "Resume it when it may run again.";
     }
 
     private static Found<ListenerRow> backlog(ListenerRow row) {
@@ -49,6 +65,9 @@ public final class WorkProblems {
             cause = row.topic() + " has no registered listener";
             remedy =
                     "Start an instance with a listener of this topic. These messages are kept only for a limited time.";
+        } else if (row.pause() != null) {
+            cause = "The listener " + row.listener() + " of " + row.topic() + " " + describe(row.pause());
+            remedy = remedyFor(row.pause());
         } else if (row.instances().isEmpty()) {
             cause = "No running instance has the listener " + row.listener() + " of " + row.topic();
             remedy = "Start an instance that has the listener. If it was removed or renamed, retire it.";
@@ -60,7 +79,10 @@ public final class WorkProblems {
                 row,
                 "backlog " + row.topic() + " " + row.listener(),
                 cause + "; " + row.messages() + (row.messages() == 1 ? " message is waiting" : " messages are waiting")
-                        + ", the oldest for " + Phrases.duration(row.oldest().toMillis()) + ".",
+                        + (row.messages() == 0
+                                ? ""
+                                : ", the oldest for "
+                                        + Phrases.duration(row.oldest().toMillis())) + ".",
                 remedy);
     }
 
@@ -151,7 +173,23 @@ public final class WorkProblems {
             remedies.add(
                     job.running() == null
                             ? "A scheduled run did not start. Check the store, the lock of the job, and whether the scheduler has a free thread."
-                            : "A run has exceeded its maximum hold. Take a thread dump of its instance, or restart it.");
+                            : "A run is taking too long. Take a thread dump of its instance, or restart it.");
+        }
+        if (job.longRun() != null) {
+            findings.add("has been running for "
+                    + Phrases.duration(job.longRun().duration().toMillis()) + ", which is unusually long");
+            remedies.add("If it hangs, take a thread dump of " + job.longRun().instance() + ".");
+        }
+        RunRow skip = job.recentSkip();
+        if (skip != null) {
+            findings.add(
+                    "has skipped " + skip.skippedTicks() + (Objects.equals(skip.skippedTicks(), 1) ? " tick" : " ticks")
+                            + " from " + skip.tick() + " (" + skip.skipReason() + ")");
+            remedies.add("Its history lists the skipped ticks. Set catchUp if such ticks must run later.");
+        }
+        if (job.pause() != null) {
+            findings.add(describe(job.pause()));
+            remedies.add(remedyFor(job.pause()));
         }
         if (job.keepsFailing()) {
             findings.add("has failed " + job.failures() + " times in a row");

@@ -114,12 +114,12 @@ public abstract class DeliveriesContract {
     void snapshotHasRequestedAndEarliestKeysOfItsListener() {
         sales.register(INVOICES);
         sales.assign(INVOICES, sales.key(INVOICES, "early", 1), 1L);
-        sales.assign(SHIPPING, new KeyRow(late.key(), "a/1", 20, 2, 3, 0), 4L, 2L);
+        sales.assign(SHIPPING, new KeyRow(late.key(), "a/1", 20, 2, 3, 0, 2), 4L, 2L);
         sales.assign(SHIPPING, early);
 
         Snapshot snapshot = snapshot(List.of(late.key(), "missing"), 1, 0);
 
-        assertThat(snapshot.requested()).containsExactly(new KeyRow(late.key(), "a/1", 20, 2, 3, 2));
+        assertThat(snapshot.requested()).containsExactly(new KeyRow(late.key(), "a/1", 20, 2, 3, 2, 2));
         assertThat(snapshot.earliest()).containsExactly(early);
     }
 

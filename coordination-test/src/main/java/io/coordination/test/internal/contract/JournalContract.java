@@ -412,6 +412,25 @@ public abstract class JournalContract {
     }
 
     @Test
+    void cleanUpDeletesEndsWithoutStep() {
+        Intent purged = intent(1, 1, "");
+        Intent running = begin(2, 0, "");
+        journal.end(new End(purged.id(), true, "", Set.of()));
+        journal.end(new End(running.id(), true, "", Set.of()));
+
+        // The first call may start anywhere in the table
+        other.cleanUp();
+        other.cleanUp();
+
+        assertThat(journal.end(new End(purged.id(), false, "", Set.of())))
+                .extracting(End::isSuccess)
+                .isEqualTo(false);
+        assertThat(journal.end(new End(running.id(), false, "", Set.of())))
+                .extracting(End::isSuccess)
+                .isEqualTo(true);
+    }
+
+    @Test
     void cleanUpDeletesNestedStepsWithoutOpenRoot() {
         begin(1, 0, "");
         Intent running = begin(1, 1, "");

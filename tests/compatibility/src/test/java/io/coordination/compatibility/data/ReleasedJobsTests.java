@@ -2,6 +2,7 @@ package io.coordination.compatibility.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.Pause;
 import io.coordination.job.JobRun;
 import io.coordination.job.ScheduledJobs;
 import java.time.Duration;
@@ -78,7 +79,8 @@ class ReleasedJobsTests {
         ConfigurableApplicationContext releasedInstance = start(Format.THIRD.writer(), store, releasedJob);
         await(() -> releasedJob.runs.get() > 0);
         ScheduledJobs jobs = start(Build.CURRENT, store, new Job()).getBean(ScheduledJobs.class);
-        Set<JobRun> runs = new HashSet<>(jobs.histories().get("invoices"));
+        Set<JobRun> runs = new HashSet<>();
+        awaitRuns(jobs, runs, () -> true);
         int runsBefore = runs.size();
 
         awaitRuns(jobs, runs, () -> runs.size() >= runsBefore + 10);
@@ -97,10 +99,29 @@ class ReleasedJobsTests {
         }
     }
 
+    @Test
+    void releasedInstanceCannotEraseOrSilentlyIgnorePause() throws Exception {
+        Store store = StoreKind.POSTGRESQL.create();
+        store.createTables(Format.THIRD.writer());
+        Job releasedJob = new Job();
+        start(Format.THIRD.writer(), store, releasedJob);
+        ScheduledJobs jobs = start(Build.CURRENT, store, new Job()).getBean(ScheduledJobs.class);
+
+        jobs.pause("invoices", "alice");
+        int runs = releasedJob.runs.get();
+        await(() -> releasedJob.runs.get() >= runs + 3);
+
+        assertThat(jobs.statuses().get(0).pause())
+                .extracting(Pause::by, Pause::isIgnored)
+                .containsExactly("alice", true);
+    }
+
     /** Collects the runs of both instances until the condition is true. The history has only the latest runs. */
     private static void awaitRuns(ScheduledJobs jobs, Set<JobRun> runs, Callable<Boolean> condition) {
         await(() -> {
-            runs.addAll(jobs.histories().get("invoices"));
+            jobs.histories().get("invoices").stream()
+                    .filter(run -> run.skip() == null)
+                    .forEach(runs::add);
             return condition.call();
         });
     }

@@ -27,7 +27,11 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
     private Supplier<? extends CompletionStage<?>> closeAction = pauseAction;
 
     private boolean hasStarted;
+    private Runnable closingAction = () -> {};
+
+    /** Guarded by this object. */
     private @Nullable Thread keepAliveThread;
+
     private volatile boolean running;
     private volatile boolean closing;
 
@@ -65,10 +69,19 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
         return this;
     }
 
+    /** Sets an action that runs as soon as the application begins to close, before any phase stops. */
+    public CoordinationLifecycle onClosing(Runnable action) {
+        closingAction = action;
+        return this;
+    }
+
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
         // Child contexts, such as the management context, propagate their events to this context
-        closing |= event.getApplicationContext().equals(context);
+        if (event.getApplicationContext().equals(context)) {
+            closing = true;
+            closingAction.run();
+        }
     }
 
     @Override
@@ -79,11 +92,21 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
             firstStartAction.run();
         }
         everyStartAction.run();
-        if (keepAliveThread == null && keepAliveCondition.getAsBoolean()) {
-            keepAliveThread =
-                    Workers.newThread("coordination-keep-alive", CoordinationLifecycle::sleepUntilInterrupted);
-            keepAliveThread.setDaemon(false);
-            keepAliveThread.start();
+        updateKeepAlive();
+    }
+
+    /** Evaluates the condition of {@link #keepAliveIf} again. May be called from any thread. */
+    public void updateKeepAlive() {
+        synchronized (this) {
+            if (running && keepAliveThread == null && keepAliveCondition.getAsBoolean()) {
+                keepAliveThread =
+                        Workers.newThread("coordination-keep-alive", CoordinationLifecycle::sleepUntilInterrupted);
+                keepAliveThread.setDaemon(false);
+                keepAliveThread.start();
+            } else if (!running && keepAliveThread != null) {
+                keepAliveThread.interrupt();
+                keepAliveThread = null;
+            }
         }
     }
 
@@ -98,10 +121,7 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
     @Override
     public void stop(Runnable callback) {
         running = false;
-        if (keepAliveThread != null) {
-            keepAliveThread.interrupt();
-            keepAliveThread = null;
-        }
+        updateKeepAlive();
         var unused = (closing ? closeAction : pauseAction).get().whenComplete((done, failure) -> callback.run());
     }
 

@@ -13,6 +13,9 @@ public final class Phases {
      */
     public static final int JOBS = Integer.MAX_VALUE;
 
+    /** The calls of jobs on their own threads are awaited in the same phase as the tasks of Spring's schedulers. */
+    public static final int JOB_THREADS = Integer.MAX_VALUE / 2;
+
     /** Operations stop early, because running operations may need the components of all lower phases. */
     public static final int OPERATIONS = Integer.MAX_VALUE / 4;
 

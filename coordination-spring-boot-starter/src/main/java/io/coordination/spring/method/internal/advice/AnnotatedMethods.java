@@ -8,6 +8,7 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.internal.fencing.MethodFencing;
+import io.coordination.spring.internal.job.LockOnlyWarning;
 import io.coordination.spring.job.JobFinder;
 import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.job.ScheduledMethod;
@@ -76,6 +77,7 @@ public final class AnnotatedMethods implements JobFinder {
     private final Supplier<InstanceCoordinator> coordinator;
 
     private final Supplier<MethodFencing> fencing;
+    private final LockOnlyWarning lockOnlyWarning = new LockOnlyWarning();
     private volatile boolean jobFound;
 
     public AnnotatedMethods(
@@ -136,7 +138,7 @@ public final class AnnotatedMethods implements JobFinder {
         if (Signatures.isCoroutine(method)) {
             return CoroutineCall.of(method, annotated);
         }
-        MethodCall call = annotated.call(transaction);
+        MethodCall call = warnIfOnlyLocked(annotated, annotated.call(transaction));
         Supplier<Runnable> aroundCall = annotated.isFenced() ? fencing.get().aroundCalls(method, targetClass) : null;
         return aroundCall == null
                 ? call
@@ -148,6 +150,22 @@ public final class AnnotatedMethods implements JobFinder {
                         afterCall.run();
                     }
                 };
+    }
+
+    /** A lock with permits, or one that holds each key for a minimum time, is not meant to be a job. */
+    private MethodCall warnIfOnlyLocked(AnnotatedMethod annotated, MethodCall call) {
+        for (DeclaredLock lock : annotated.declaredLocks()) {
+            boolean holdsEachKey =
+                    lock.key() != null && !lock.options().minimumHold().isZero();
+            if (lock.isSchedulerLock() && lock.options().permits() == 1 && !holdsEachKey) {
+                return invocation -> {
+                    lockOnlyWarning.check(
+                            lock.name(), "Add @Scheduled to the method, or schedule it with JobScheduler.");
+                    return call.run(invocation);
+                };
+            }
+        }
+        return call;
     }
 
     /** Adds the reasons why the method's locks cannot be fenced to {@code problems}. */
@@ -204,7 +222,7 @@ public final class AnnotatedMethods implements JobFinder {
         LockedMethod lock = lockAnnotations.isEmpty()
                 ? null
                 : LockedMethod.read(lockAnnotations, lockAttributes, configuredLocks, locks);
-        JobMethod job = lock == null ? null : JobMethod.read(lock, lockAnnotations, lockAttributes, scheduledCalls);
+        JobMethod job = lock == null ? null : JobMethod.read(lock, lockAttributes, scheduledCalls);
         if (job != null) {
             jobFound = true;
         }

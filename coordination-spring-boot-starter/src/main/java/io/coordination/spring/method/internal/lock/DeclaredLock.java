@@ -1,6 +1,7 @@
 package io.coordination.spring.method.internal.lock;
 
 import io.coordination.annotation.OnStoreFailure;
+import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.LockOptions;
@@ -26,6 +27,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  * One {@code @WithLock} annotation of a method, merged with the settings for its name.
  *
  * @param key the key expression, or null if the name identifies a single lock
+ * @param isSchedulerLock whether the annotation is a {@code @SchedulerLock}
  * @param requiresFencing whether fencing is set for this lock, rather than for all locks
  */
 public record DeclaredLock(
@@ -35,6 +37,7 @@ public record DeclaredLock(
         LockOptions options,
         WhenBusy whenBusy,
         OnStoreFailure onStoreFailure,
+        boolean isSchedulerLock,
         boolean requiresFencing) {
 
     /** Returns the resources for a call. The result is empty if the key evaluates to an empty collection. */
@@ -84,7 +87,13 @@ public record DeclaredLock(
         attributes.tryCreate("", () -> Resource.named(name));
         CallExpression key = CallExpression.read("key", "lock \"" + name + "\"", annotation.key(), attributes);
         LockSettings annotated = readSettings(annotation, attributes);
-        LockSettings settings = configuredLocks.resolveSettings(name, annotated);
+        boolean isSchedulerLock = MergedAnnotations.from(attributes.method(), SearchStrategy.TYPE_HIERARCHY).stream(
+                        WithLock.class)
+                .anyMatch(candidate -> candidate.getMetaTypes().contains(SchedulerLock.class)
+                        && annotation.equals(candidate.synthesize()));
+        LockSettings settings = isSchedulerLock
+                ? configuredLocks.resolveJobSettings(name, annotated)
+                : configuredLocks.resolveSettings(name, annotated);
         LockOptions options = attributes.tryCreate(
                 "the settings of coordination.locks for \"" + name + "\": ",
                 () -> settings.withDefaults(LockOptions.defaults()));
@@ -95,6 +104,7 @@ public record DeclaredLock(
                 Objects.requireNonNullElse(options, LockOptions.defaults()),
                 Objects.requireNonNullElse(settings.whenBusy(), WhenBusy.FAIL),
                 Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL),
+                isSchedulerLock,
                 Boolean.TRUE.equals(configuredLocks.ownSettings(name, annotated).fenced()));
     }
 

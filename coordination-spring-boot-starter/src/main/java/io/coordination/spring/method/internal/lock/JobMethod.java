@@ -2,12 +2,9 @@ package io.coordination.spring.method.internal.lock;
 
 import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.SchedulerLock;
-import io.coordination.annotation.WithLock;
-import io.coordination.job.HoldLimits;
 import io.coordination.job.JobNotStartedException;
 import io.coordination.job.JobSettings;
 import io.coordination.job.JobTick;
-import io.coordination.lock.LockOptions;
 import io.coordination.spring.job.JobFinder;
 import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.job.ScheduledCalls;
@@ -18,16 +15,11 @@ import io.coordination.spring.method.internal.declaration.MethodNames;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
-import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotation;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
@@ -44,23 +36,20 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
      * afterwards.
      */
     public static @Nullable JobMethod read(
-            LockedMethod lockedMethod,
-            List<WithLock> annotations,
-            AnnotationAttributes attributes,
-            ScheduledCalls calls) {
+            LockedMethod lockedMethod, AnnotationAttributes attributes, ScheduledCalls calls) {
+
         Method method = attributes.method();
-        MergedAnnotation<WithLock> merged = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
-                        WithLock.class)
-                .filter(candidate -> candidate.getMetaTypes().contains(SchedulerLock.class)
-                        && annotations.contains(candidate.synthesize()))
+        DeclaredLock lock = lockedMethod.declaredLocks().stream()
+                .filter(DeclaredLock::isSchedulerLock)
                 .findFirst()
                 .orElse(null);
-        if (merged == null) {
+        if (lock == null) {
             return null;
         }
+
         SchedulerLock annotation =
                 Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, SchedulerLock.class));
-        DeclaredLock lock = lockedMethod.declaredLocks().get(annotations.indexOf(merged.synthesize()));
+
         JobSettings baseSettings = JobSettings.of(lock.options().lease())
                 .withFiresWithoutStore(lockedMethod.onStoreFailure() != OnStoreFailure.SKIP);
         JobSettings settings = attributes.tryCreate(
@@ -123,13 +112,8 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
 
     /** Begins a scheduled call by claiming its tick. Returns the tick, or null if the call must be skipped. */
     public @Nullable JobTick begin(ScheduledCall call) {
-        LockOptions options = lock.options();
-        Duration maximumHold = options.renew() ? options.maximumHold() : options.lease();
-        boolean isExplicit = !maximumHold.equals(LockOptions.defaults().maximumHold());
-        JobTick tick = call.begin(new HoldLimits(
-                options.minimumHold(),
-                maximumHold.compareTo(options.minimumHold()) < 0 ? options.minimumHold() : maximumHold,
-                isExplicit));
+        JobTick tick = call.begin(lock.options());
+
         if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
             throw new JobNotStartedException(MethodNames.describe(locked.method()), tick);
         }

@@ -1,0 +1,127 @@
+package io.coordination.durable;
+
+import io.coordination.ProcessId;
+import io.coordination.durable.KeyTransaction.KeyRow;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the crashes during the messages of a listener that runs on each instance. A message that has crashed an
+ * instance is among the first that the next process finds waiting. So a process marks each of these in the table of
+ * keys while it runs, and a mark of a process that has stopped counts as a crash. Used only by the listener's task.
+ */
+final class BacklogCrashes {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+    private static final int MAX_MARKED_MESSAGES = 16;
+
+    /** What happens with a message. */
+    sealed interface Decision {}
+
+    /** The caller must call {@link #end} afterwards. */
+    record Run() implements Decision {}
+
+    /** Another listener is running a message alone. */
+    record Postpone() implements Decision {}
+
+    /** The caller must store a dead letter, and then call {@link #end}. */
+    record GiveUp(int crashes) implements Decision {}
+
+    private final ListenerInvoker<?> invoker;
+    private final Deliveries deliveries;
+    private final CrashLimit limit;
+    private @Nullable String markedKey;
+    private boolean isAlone;
+
+    BacklogCrashes(ListenerInvoker<?> invoker) {
+        this.invoker = invoker;
+        this.deliveries = invoker.context.store().deliveries();
+        this.limit = new CrashLimit(invoker.subscriber.options().attempts());
+    }
+
+    static long lastMarkedPosition(long start, long head) {
+        return Math.min(head, start + MAX_MARKED_MESSAGES);
+    }
+
+    Decision begin(LogEntry entry, long lastMarkedPosition) {
+        if (entry.position() > lastMarkedPosition) {
+            return new Run();
+        }
+        TopicProgress progress = invoker.progress.get();
+        String key = deliveries.toStorageKey(invoker.name, "!" + entry.position());
+        try {
+            return deliveries.runExclusively(invoker.name, transaction -> mark(key, entry, progress, transaction));
+        } catch (RuntimeException failure) {
+            leaveIsolation();
+            throw failure;
+        }
+    }
+
+    private Decision mark(String key, LogEntry entry, TopicProgress progress, KeyTransaction transaction) {
+        KeyTransaction.Snapshot snapshot = transaction.begin(List.of(key), MAX_MARKED_MESSAGES, 0);
+        KeyRow previous = snapshot.requested().stream().findFirst().orElse(null);
+        String self = invoker.context.self().toString();
+        int crashes = previous == null ? 0 : previous.crashes();
+        if (previous != null && !previous.owner().equals(self)) {
+            if (isRunning(previous.owner(), progress)) {
+                return crashes == 0 ? new Run() : new Postpone();
+            }
+            crashes++;
+        }
+        markedKey = key;
+        if (limit.isExceeded(0, crashes)) {
+            return new GiveUp(crashes);
+        }
+        if (limit.mustRunAlone(0, crashes) && !isAlone) {
+            isAlone = invoker.isolation.tryAcquire();
+            if (!isAlone) {
+                markedKey = null;
+                return new Postpone();
+            }
+        }
+        List<String> obsolete = snapshot.earliest().stream()
+                .filter(row -> row.first() == 0 && row.dueAt() <= snapshot.now())
+                .filter(row ->
+                        row.failedPosition() <= progress.start() && !row.key().equals(key))
+                .map(KeyRow::key)
+                .toList();
+        transaction.write(
+                0, Map.of(), List.of(new KeyRow(key, self, snapshot.now(), entry.position(), 0, 0, crashes)), obsolete);
+        return new Run();
+    }
+
+    private boolean isRunning(String process, TopicProgress progress) {
+        String node = ProcessId.parse(process).nodeId();
+        return !node.equals(invoker.context.self().nodeId())
+                && progress.findRunningInstances(invoker.name.name()).stream()
+                        .anyMatch(instance -> instance.node().equals(node));
+    }
+
+    /** Removes the mark, if there is one. Does not throw. */
+    void end() {
+        String key = markedKey;
+        markedKey = null;
+        leaveIsolation();
+        try {
+            if (key != null) {
+                deliveries.runExclusively(invoker.name, transaction -> {
+                    transaction.begin(List.of(key), 0, 0);
+                    transaction.write(0, Map.of(), List.of(), List.of(key));
+                    return true;
+                });
+            }
+        } catch (RuntimeException failure) {
+            log.debug("The mark of a message stays until a later start of {}", invoker.name.name(), failure);
+        }
+    }
+
+    private void leaveIsolation() {
+        if (isAlone) {
+            isAlone = false;
+            invoker.isolation.release();
+        }
+    }
+}

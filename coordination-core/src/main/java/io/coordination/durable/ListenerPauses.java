@@ -1,0 +1,70 @@
+package io.coordination.durable;
+
+import io.coordination.durable.Cursor.Kind;
+import io.coordination.durable.Cursors.Changes;
+import io.coordination.runtime.LogText;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Stores and removes the pauses of listeners. Thread-safe. */
+record ListenerPauses(LocalTopics topics) {
+
+    private static final int MAX_USER_LENGTH = 128;
+
+    /** Returns whether an instance is running that may not know of the pause yet. */
+    boolean pause(String listener, String by) {
+        String user = LogText.of(by)
+                .codePoints()
+                .limit(MAX_USER_LENGTH)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+        List<TopicProgress> listenersTopics = findTopics(listener);
+        listenersTopics.forEach(progress -> requireObeyed(progress, listener));
+        AtomicBoolean isRunning = new AtomicBoolean();
+        for (TopicProgress snapshot : listenersTopics) {
+            topics.context.store().cursors().change(snapshot.topic(), progress -> {
+                isRunning.compareAndSet(
+                        false, !progress.findRunningInstances(listener).isEmpty());
+                return progress.findPauseCursor(listener).isPresent()
+                        ? Changes.NONE
+                        : new Changes(
+                                List.of(new Cursor(Kind.PAUSE, progress.topic(), listener, user, 0, progress.now())),
+                                List.of());
+            });
+        }
+        return isRunning.get();
+    }
+
+    private static void requireObeyed(TopicProgress progress, String listener) {
+        List<String> nodes = progress.findNodesIgnoringPauses(listener);
+        if (!nodes.isEmpty()) {
+            throw new IllegalStateException("The listener \"" + listener + "\" is not paused, because release 0.3 on "
+                    + LogText.of(nodes.toString()) + " would ignore the pause. Update or stop these instances first.");
+        }
+    }
+
+    void resume(String listener) {
+        for (TopicProgress snapshot : findTopics(listener)) {
+            topics.context
+                    .store()
+                    .cursors()
+                    .change(
+                            snapshot.topic(),
+                            progress -> new Changes(
+                                    List.of(),
+                                    progress.findPauseCursor(listener).stream().toList()));
+        }
+    }
+
+    private List<TopicProgress> findTopics(String listener) {
+        List<TopicProgress> found = topics.queryProgress().stream()
+                .filter(progress ->
+                        progress.find(listener, "").filter(Cursor::isListener).isPresent())
+                .toList();
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("No durable topic has a listener \"" + LogText.of(listener)
+                    + "\". Use a name that DurableListeners.backlogs() returns.");
+        }
+        return found;
+    }
+}

@@ -1,0 +1,219 @@
+package io.coordination.spring.job;
+
+import io.coordination.Internal;
+import io.coordination.job.Firing;
+import io.coordination.job.JobDefinition;
+import io.coordination.job.JobRegistry;
+import io.coordination.job.JobScheduler;
+import io.coordination.job.JobSettings;
+import io.coordination.job.Schedule;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseFrame;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.runtime.LogText;
+import io.coordination.runtime.SanitizingLogger;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The jobs that the application schedules from code. Thread-safe.
+ *
+ * @hidden
+ */
+@Internal
+public final class ProgrammaticJobs implements JobScheduler {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.job");
+    private static final int MAX_JOBS = 10_000;
+    private static final Method RUN = ClassUtils.getMethod(Runnable.class, "run");
+
+    private final JobRegistry registry;
+    private final ScheduledCalls calls;
+    private final Supplier<DistributedLockManager> locks;
+    private final Function<String, LockOptions> optionsByName;
+    private final Executor threads;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    // Guarded by the lock
+    private final Map<String, Job> jobs = new HashMap<>();
+    private boolean isStarted;
+
+    /** Creates a scheduler that holds back its jobs until {@link #start} is called. */
+    public ProgrammaticJobs(
+            JobRegistry registry,
+            ScheduledCalls calls,
+            Supplier<DistributedLockManager> locks,
+            Function<String, LockOptions> optionsByName,
+            Executor threads) {
+        this.registry = registry;
+        this.calls = calls;
+        this.locks = locks;
+        this.optionsByName = optionsByName;
+        this.threads = threads;
+    }
+
+    /** Must be called after the annotated jobs have been added, so that a duplicate name is noticed. Idempotent. */
+    public void start() {
+        lock.lock();
+        try {
+            if (!isStarted) {
+                isStarted = true;
+                jobs.keySet().forEach(this::requireUnusedName);
+                jobs.values().forEach(Job::register);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void schedule(JobDefinition definition, Runnable task) {
+        Job job = new Job(definition, Objects.requireNonNull(task, "task"));
+        lock.lock();
+        try {
+            Job previous = jobs.get(definition.name());
+            if (previous != null && previous.definition.equals(definition)) {
+                previous.task = task;
+                return;
+            }
+            if (previous != null) {
+                previous.registration.cancel();
+            } else if (jobs.size() >= MAX_JOBS) {
+                throw new IllegalStateException(
+                        "The job " + definition.name() + " is not scheduled, because this instance" + " already has "
+                                + MAX_JOBS + " jobs from code. Remove the jobs that are no longer needed.");
+            } else {
+                requireUnusedName(definition.name());
+            }
+            if (isStarted) {
+                job.register();
+            }
+            jobs.put(definition.name(), job);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void requireUnusedName(String name) {
+        if (registry.hasJobWithLock(name)) {
+            throw new IllegalArgumentException(
+                    "The job " + name
+                            + " cannot be scheduled from code, because a @Scheduled method has that name. Choose another name.");
+        }
+    }
+
+    @Override
+    public boolean remove(String name) {
+        lock.lock();
+        try {
+            Job removed = jobs.remove(name);
+            if (removed != null) {
+                removed.registration.cancel();
+            }
+            return removed != null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static Schedule toSchedule(JobDefinition.Trigger trigger) {
+        if (trigger instanceof JobDefinition.Cron cron) {
+            return CronTimes.of(cron.expression(), cron.zone(), ZoneId.systemDefault());
+        }
+        return trigger instanceof JobDefinition.FixedRate rate
+                ? new Schedule.FixedRate(rate.period())
+                : new Schedule.FixedDelay(((JobDefinition.FixedDelay) trigger).delay());
+    }
+
+    private final class Job {
+
+        final JobDefinition definition;
+        private final Resource resource;
+        private final LockOptions options;
+        private final JobSettings settings;
+        private final Schedule schedule;
+        volatile Runnable task;
+        JobRegistry.Registration registration = () -> {};
+
+        /** Validates the definition. */
+        Job(JobDefinition definition, Runnable task) {
+            this.definition = definition;
+            this.task = task;
+            try {
+                resource = Resource.named(definition.name());
+                options = optionsByName.apply(definition.name()).withWaitAtMost(Duration.ZERO);
+                schedule = toSchedule(definition.trigger());
+                settings = JobSettings.of(options.lease())
+                        .withRetriesAfterCrash(definition.retriesAfterCrash())
+                        .withCatchUp(definition.catchUp());
+            } catch (IllegalArgumentException invalid) {
+                throw new IllegalArgumentException(
+                        "The job \"" + LogText.of(definition.name()) + "\" is invalid: " + invalid.getMessage(),
+                        invalid);
+            }
+        }
+
+        void register() {
+            registration = registry.add(
+                    definition.name(),
+                    settings,
+                    schedule,
+                    Duration.ZERO,
+                    firing -> threads.execute(() -> fire(firing)));
+        }
+
+        private void fire(Firing firing) {
+            if (!firing.endIfAlreadyClaimed()) {
+                ScheduledCall call =
+                        new ScheduledCall(new ScheduledMethod(this, RUN), definition.name(), firing, registry);
+                calls.run(call, () -> attempt(call));
+            }
+        }
+
+        private void attempt(ScheduledCall call) {
+            Throwable failure = null;
+            call.enter();
+            try {
+                if (call.begin(options) != null) {
+                    runLocked(call);
+                }
+            } catch (InterruptedException | RuntimeException | Error thrown) {
+                failure = thrown;
+                log.error("The job {} has failed.", definition.name(), thrown);
+            } finally {
+                call.leave();
+                call.finish(failure);
+            }
+        }
+
+        @SuppressWarnings("try") // the frame variable exists only to be closed
+        private void runLocked(ScheduledCall call) throws InterruptedException {
+            Lease lease;
+            try {
+                lease = locks.get().acquire(resource, options);
+            } catch (LockNotAcquiredException notAcquired) {
+                call.onLockNotAcquired(notAcquired.reason());
+                return;
+            }
+            try (LeaseFrame frame = lease.enter()) {
+                task.run();
+                call.markWorkDone();
+            } finally {
+                lease.closeAndWait();
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.coordination.durable;
+
+import static io.coordination.durable.SimulatedShop.oncePerApplicationSubscriber;
+import static io.coordination.durable.SimulatedShop.perInstanceSubscriber;
+import static io.coordination.durable.SimulatedShop.withAttempts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.causal.MessageHandler;
+import io.coordination.causal.Subscriber;
+import io.coordination.durable.SimulatedShop.Instance;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A message ends each process that runs it. */
+@Timeout(60)
+@ExtendWith(InlineWorkers.class)
+class CrashingMessageTests {
+
+    private final SimulatedShop shop = new SimulatedShop();
+    private final Set<String> handled = new TreeSet<>();
+    private final Map<String, Instance> running = new HashMap<>();
+    private int crashes;
+
+    @ParameterizedTest(name = "once per application: {0}, stable node id: {1}, {2} attempts")
+    @CsvSource({
+        "true, false, 2, 2",
+        "true, true, 35, 3",
+        "false, false, 2, 2",
+        "false, true, 5, 3",
+        "false, false, 1, 2"
+    })
+    void onlyGuiltyMessageBecomesDeadLetter(
+            boolean isOncePerApplication, boolean isStable, int attempts, int expectedCrashes) {
+        start("worker", isOncePerApplication, attempts).stop();
+        shop.start("web").publish(List.of("a 1", "b crash", "c 2", "b 3"));
+
+        for (int starts = 0; starts < 6 && shop.deadLetters.isEmpty(); starts++) {
+            start(isStable ? "worker" : "worker-" + starts, isOncePerApplication, attempts);
+            shop.advance(Duration.ofSeconds(15));
+        }
+
+        assertThat(crashes).isEqualTo(expectedCrashes);
+        assertThat(handled).containsExactly("a 1", "b 3", "c 2");
+        assertThat(shop.deadLetters).singleElement().satisfies(letter -> {
+            assertThat(letter.attempts()).isEqualTo(expectedCrashes);
+            assertThat(letter.cause()).hasMessageContaining("have stopped responding");
+        });
+    }
+
+    private Instance start(String node, boolean isOncePerApplication, int attempts) {
+        MessageHandler<String> handler = message -> {
+            if (message.payload().endsWith("crash")) {
+                crashes++;
+                running.get(node).crash();
+            }
+            handled.add(message.payload());
+        };
+        Subscriber<String> subscriber = isOncePerApplication
+                ? oncePerApplicationSubscriber("reports", handler)
+                : perInstanceSubscriber("reports", handler);
+        running.put(node, shop.start(node, withAttempts(attempts, subscriber)));
+        return running.get(node);
+    }
+}
