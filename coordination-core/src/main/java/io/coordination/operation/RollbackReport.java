@@ -2,6 +2,7 @@ package io.coordination.operation;
 
 import io.coordination.Internal;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,8 +48,8 @@ public record RollbackReport(
      */
     @Internal
     public void onRetrySucceeded(Runnable action) {
-        if (again != null && again.body instanceof RollbackRetry retry) {
-            Object unused = retry.success.thenRun(action);
+        if (again != null && again.body instanceof CompletionStage<?> retry) {
+            Object unused = retry.thenRun(action);
         }
     }
 

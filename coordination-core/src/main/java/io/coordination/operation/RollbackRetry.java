@@ -2,13 +2,12 @@ package io.coordination.operation;
 
 import java.util.concurrent.CompletableFuture;
 
-/** The body of the operation that runs a failed rollback again. Thread-safe. */
-final class RollbackRetry implements OperationBody<Boolean> {
+/** The body of the operation that runs a failed rollback again. As a future, it completes with the first success. */
+final class RollbackRetry extends CompletableFuture<Boolean> implements OperationBody<Boolean> {
 
     private final Rollback rollback;
     private final RollbackContext context;
     private final OperationSurroundings.Surrounding surrounding;
-    final CompletableFuture<Boolean> success = new CompletableFuture<>();
 
     RollbackRetry(Rollback rollback, RollbackContext context, OperationSurroundings.Surrounding surrounding) {
         this.rollback = rollback;
@@ -22,7 +21,7 @@ final class RollbackRetry implements OperationBody<Boolean> {
         try (OperationSurroundings.Scope scope = surrounding.enter()) {
             rollback.undo(operationContext.lease().map(context::withLease).orElse(context));
         }
-        success.complete(true);
+        complete(true);
         return true;
     }
 }

@@ -4,6 +4,7 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.job.JobScheduler;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
@@ -42,6 +43,9 @@ public abstract class ExampleFixture {
 
     @Autowired
     protected ScheduledJobs jobs;
+
+    @Autowired
+    protected JobScheduler scheduler;
 
     @Autowired
     protected SharedStates shared;

@@ -5,6 +5,7 @@ import io.coordination.lock.EndedLease;
 import io.coordination.lock.Holder;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.PermitStatus;
+import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

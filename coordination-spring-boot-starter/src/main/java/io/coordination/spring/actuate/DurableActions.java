@@ -7,6 +7,7 @@ import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
+import io.coordination.spring.actuate.internal.DatabaseCalls;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.coordination.spring.actuate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
+import io.coordination.spring.actuate.internal.ReportText;
 import io.coordination.work.internal.Headers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.spring.actuate.Diagnosis.Finding;
 import io.coordination.spring.actuate.Diagnosis.Status;
+import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,6 +3,7 @@ package io.coordination.spring.actuate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.job.JobRun;
 import io.coordination.job.JobStatus;
+import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -2,6 +2,7 @@ package io.coordination.spring.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.journal.StuckOperation;
+import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.CoordinationReport.HolderRow;
+import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

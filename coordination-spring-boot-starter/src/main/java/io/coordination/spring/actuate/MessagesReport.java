@@ -7,6 +7,7 @@ import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.MessagesStatus.HeldBack;
 import io.coordination.causal.MessagesStatus.MemberProgress;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

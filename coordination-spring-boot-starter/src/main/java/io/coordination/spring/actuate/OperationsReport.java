@@ -7,6 +7,7 @@ import io.coordination.operation.OperationReport;
 import io.coordination.operation.OperationStatus;
 import io.coordination.operation.Priority;
 import io.coordination.operation.RollbackReport;
+import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
 package io.coordination.spring.actuate;
 
 import io.coordination.runtime.Workers;
+import io.coordination.spring.actuate.internal.ReportText;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package io.coordination.spring.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coordination.spring.actuate.internal.ReportText;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.TransitionRecord;
 import java.time.Duration;

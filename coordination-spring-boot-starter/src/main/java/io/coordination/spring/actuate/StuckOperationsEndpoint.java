@@ -5,6 +5,7 @@ import io.coordination.Internal;
 import io.coordination.journal.DurableOperations;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
+import io.coordination.spring.actuate.internal.DatabaseCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

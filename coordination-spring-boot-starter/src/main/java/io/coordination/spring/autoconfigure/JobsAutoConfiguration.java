@@ -20,11 +20,11 @@ import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifec
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
 import io.coordination.spring.internal.context.LostTickSpans;
 import io.coordination.spring.internal.job.JobThreads;
+import io.coordination.spring.internal.job.ProgrammaticJobs;
 import io.coordination.spring.job.JobAdvicePostProcessor;
 import io.coordination.spring.job.JobFinder;
 import io.coordination.spring.job.JobTaskScheduler;
 import io.coordination.spring.job.JobTasks;
-import io.coordination.spring.job.ProgrammaticJobs;
 import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.store.StoreProvider;

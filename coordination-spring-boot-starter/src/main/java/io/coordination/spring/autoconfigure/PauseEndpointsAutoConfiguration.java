@@ -2,7 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.durable.DurableListeners;
 import io.coordination.job.ScheduledJobs;
-import io.coordination.spring.actuate.PauseActions;
+import io.coordination.spring.actuate.internal.PauseActions;
 import io.coordination.spring.actuate.internal.PauseJobEndpoint;
 import io.coordination.spring.actuate.internal.PauseListenerEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

@@ -173,7 +173,7 @@ public final class JobTasks {
         JobRegistry.Registration registration = registry.add(identity, settings, schedule, initialDelay, firing -> {
             Runnable run = () -> {
                 if (!firing.endIfAlreadyClaimed()) {
-                    calls.run(new ScheduledCall(jobMethod.method, lock, firing, registry), task);
+                    calls.run(jobMethod.method, lock, firing, registry, task);
                 }
             };
             dispatch(new DispatchedTask(task, run), scheduler);

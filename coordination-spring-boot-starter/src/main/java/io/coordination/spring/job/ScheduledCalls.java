@@ -1,6 +1,8 @@
 package io.coordination.spring.job;
 
 import io.coordination.Internal;
+import io.coordination.job.Firing;
+import io.coordination.job.JobRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +43,9 @@ public final class ScheduledCalls {
      */
     private final Map<ScheduledCall, CompletableFuture<Boolean>> pendingAsyncCalls = new ConcurrentHashMap<>();
 
-    /** Runs Spring's task on the scheduler thread. */
-    void run(ScheduledCall call, Runnable task) {
+    /** Runs the task of a job on the calling thread. */
+    public void run(ScheduledMethod method, String lock, Firing firing, JobRegistry registry, Runnable task) {
+        ScheduledCall call = new ScheduledCall(method, lock, firing, registry);
         if (call.method.isAsync()) {
             addPendingCall(call);
         } else {
@@ -106,9 +109,11 @@ public final class ScheduledCalls {
     @Nullable
     Object resume(ScheduledMethod method, MethodInvocation invocation) throws Throwable {
         ScheduledCall call = method.equals(currentMethod()) ? null : takePendingCall(method);
-        if (call == null) {
-            return invocation.proceed();
-        }
+        return call == null ? invocation.proceed() : runResumed(call, invocation);
+    }
+
+    /** The starter recognizes a job's thread by a method of this class whose name begins with "run". */
+    private @Nullable Object runResumed(ScheduledCall call, MethodInvocation invocation) throws Throwable {
         currentCall.set(call);
         try {
             return invocation.proceed();

@@ -6,8 +6,10 @@ import io.coordination.job.JobStatus;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.internal.context.LimitedNames;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,7 @@ final class JobMeters {
     private final Meters meters;
     private final LimitedNames names = new LimitedNames("job");
     private final Set<String> registeredTagValues = ConcurrentHashMap.newKeySet();
+    private final Map<String, Counter> skippedTicks = new ConcurrentHashMap<>();
 
     private JobMeters(ScheduledJobs jobs, Meters meters) {
         this.jobs = jobs;
@@ -46,10 +49,10 @@ final class JobMeters {
     }
 
     private void countSkipped(String job, JobRun.Skip skip) {
-        meters.with("name", names.toTagValue(job))
-                .with("reason", Meters.toKebabCase(skip.reason()))
-                .counter("skipped", "Ticks that were due and did not run")
-                .increment(skip.ticks());
+        Counter counter = skippedTicks.get(names.toTagValue(job));
+        if (counter != null && !skip.reason().isIntended()) {
+            counter.increment(skip.ticks());
+        }
     }
 
     /**
@@ -69,6 +72,7 @@ final class JobMeters {
 
     private void register(String tagValue) {
         Meters jobMeters = meters.with("name", tagValue);
+        skippedTicks.put(tagValue, jobMeters.counter("skipped", "Ticks that were due and did not run"));
         jobMeters.timeGauge(
                 "last.success",
                 "End of the last successful run, as time since the epoch",

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 class ConfigurationMetadataTests {
 
     private static final List<String> WITHOUT_DEFAULT = List.of(
+            "coordination.jobs.maximum-hold",
             "coordination.node-id",
             "coordination.jdbc.application",
             "coordination.jdbc.data-source",
@@ -44,6 +45,8 @@ class ConfigurationMetadataTests {
                         "coordination.messages.follow-durable-topics",
                         "coordination.messages.unreadable-timeout",
                         "coordination.strict-types",
+                        "coordination.jobs.maximum-hold",
+                        "coordination.jobs.own-threads",
                         "coordination.election.groups",
                         "coordination.jdbc.application",
                         "coordination.jdbc.data-source",
@@ -138,6 +141,8 @@ class ConfigurationMetadataTests {
                         "management.endpoint.coordination.cache.time-to-live",
                         "management.endpoint.deadletters.access",
                         "management.endpoint.deadletters.cache.time-to-live",
+                        "management.endpoint.pausejob.access",
+                        "management.endpoint.pauselistener.access",
                         "management.endpoint.retirelistener.access",
                         "management.endpoint.runjob.access",
                         "management.endpoint.stuckoperations.access",

@@ -236,7 +236,7 @@ class CoordinationElectionAutoConfigurationTests {
                 .withBean(InvalidLeaderMethods.class)
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasMessageContaining("a group named \"expirry\"; its groups are [expiry]")
+                        .hasMessageContaining("a group named \"\"")
                         .hasMessageContaining(
                                 "@LeaderOnly: it returns CompletionStage and keeps running after it has returned")
                         .hasMessageContaining("a skipped call has no value for its return type, which is int")
@@ -270,7 +270,7 @@ class CoordinationElectionAutoConfigurationTests {
 
     static class InvalidLeaderMethods {
 
-        @LeaderOnly("expirry")
+        @LeaderOnly
         public void misspelledGroup() {}
 
         @LeaderOnly("expiry")

@@ -64,6 +64,7 @@ final class PropertiesPage {
                 "Other instances\n\nSee [instances](instances.md), [voters](stores.md#a-majority-of-instances).");
         headings.put("coordination.jdbc", "Database\n\nSee [stores.md](stores.md#database).");
         headings.put("coordination.redis", "Redis\n\nSee [stores.md](stores.md#redis).");
+        headings.put("coordination.jobs", "Jobs\n\nSee [jobs.md](jobs.md).");
         headings.put("coordination.operations", "Operations\n\nSee [operations.md](operations.md).");
         headings.put("coordination.messages", "Messages\n\nSee [messages.md](messages.md).");
         headings.put("coordination.election", "Elections\n\nSee [election.md](election.md).");

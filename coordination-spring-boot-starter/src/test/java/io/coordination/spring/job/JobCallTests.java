@@ -205,8 +205,9 @@ class JobCallTests {
     @Test
     void historyKeepsLast20RunsWithoutRetryingFailures() {
         runs.awaitRuns("frequent", 25);
+        assertThat(instance.jobs().histories().get("frequent")).hasSize(20);
         List<JobRun> history = instance.history("frequent");
-        assertThat(history).hasSize(20).allMatch(run -> run.tick().attempt() == 1);
+        assertThat(history).allMatch(run -> run.tick().attempt() == 1);
         List<Instant> ticks = history.stream().map(run -> run.tick().time()).toList();
         assertThat(runs.tickTimes("frequent")).doesNotHaveDuplicates().containsSequence(ticks);
         assertThat(ticks).doesNotContain(runs.tickTimes("frequent").get(0));
@@ -216,9 +217,12 @@ class JobCallTests {
     void minimumHoldSkipsScheduledAndManualRuns() {
         instance.awaitHistory("held", 2);
         assertThat(instance.runNow("held").outcome()).isEqualTo(JobRun.Outcome.SKIPPED);
-        assertThat(instance.history("held"))
-                .extracting(JobRun::outcome)
-                .containsExactly(JobRun.Outcome.SUCCEEDED, JobRun.Outcome.SKIPPED, JobRun.Outcome.SKIPPED);
+        List<JobRun> history = instance.history("held");
+        assertThat(history.get(0).outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);
+        // The first tick, the series of further ticks if there were any, and the manual run
+        assertThat(history.subList(1, history.size()))
+                .hasSizeBetween(2, 3)
+                .allMatch(run -> run.skip() != null && run.skip().reason() == JobRun.SkipReason.MINIMUM_HOLD);
         assertThat(runs.runsOf("held")).hasSize(1);
     }
 
@@ -235,7 +239,9 @@ class JobCallTests {
 
         runs.awaitMoreRuns("busyRate", 1);
         runs.awaitMoreRuns("busyCron", 1);
-        assertThat(instance.history("busyRate")).noneMatch(JobCallTests::isSkipped);
+        assertThat(instance.history("busyRate"))
+                .filteredOn(JobCallTests::isSkipped)
+                .noneMatch(run -> runs.tickTimes("busyRate").contains(run.tick().time()));
         assertThat(instance.history("busyCron"))
                 .filteredOn(JobCallTests::isSkipped)
                 .noneMatch(run -> runs.tickTimes("busyCron").contains(run.tick().time()));

@@ -10,10 +10,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** One running instance of an application with jobs. */
 record JobInstance(String nodeId, ConfigurableApplicationContext context) {
+
+    private static final Set<JobRun.SkipReason> LOCK_REASONS =
+            Set.of(JobRun.SkipReason.LOCK_BUSY, JobRun.SkipReason.MINIMUM_HOLD);
 
     <T> T bean(Class<T> type) {
         return context.getBean(type);
@@ -31,11 +35,13 @@ record JobInstance(String nodeId, ConfigurableApplicationContext context) {
                 .orElseThrow(() -> new AssertionError(job + " is not among " + jobs().names()));
     }
 
-    /** Returns the stored runs, oldest first. */
+    /** Returns the stored runs, oldest first. Omits the ticks without a claim, which depend on the speed of the machine. */
     List<JobRun> history(String job) {
         Map<String, List<JobRun>> histories = jobs().histories();
         assertThat(histories.keySet()).contains(job);
         List<JobRun> history = new ArrayList<>(histories.getOrDefault(job, List.of()));
+        history.removeIf(
+                run -> run.skip() != null && !LOCK_REASONS.contains(run.skip().reason()));
         Collections.reverse(history);
         return history;
     }

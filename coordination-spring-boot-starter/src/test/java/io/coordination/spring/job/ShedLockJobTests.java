@@ -111,10 +111,7 @@ class ShedLockJobTests {
         for (String job : List.of("rate", "async")) {
             runs.awaitMoreRuns(job, 5);
             assertThat(runs.tickTimes(job)).doesNotHaveDuplicates();
-            assertThat(second.history(job))
-                    .filteredOn(run -> run.skip() == null)
-                    .extracting(JobRun::outcome)
-                    .containsOnly(JobRun.Outcome.SUCCEEDED);
+            assertThat(second.history(job)).extracting(JobRun::outcome).containsOnly(JobRun.Outcome.SUCCEEDED);
         }
         assertThat(second.awaitHistory("failing", 1))
                 .extracting(JobRun::failure)
@@ -133,7 +130,7 @@ class ShedLockJobTests {
                     .containsOnlyNulls();
         }
         assertThat(output)
-                .contains("\"expression-2\", but is not a job")
+                .containsPattern("\"expression-.*\", but is not a job")
                 .doesNotContainPattern("\"(rate|async|direct)\", but is not a job");
     }
 

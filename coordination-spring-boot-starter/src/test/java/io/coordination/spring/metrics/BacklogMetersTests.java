@@ -36,14 +36,14 @@ class BacklogMetersTests {
                 .mapToObj(number -> backlog("l" + number))
                 .toList());
 
-        assertThat(registry.getMeters()).hasSize(3 * 1_001);
+        assertThat(registry.getMeters()).hasSize(4 * 1_001);
         assertThat(gauge("backlog", "(other)")).isEqualTo(3 * 7);
         assertThat(gauge("backlog.age", "(other)")).isEqualTo(60);
         assertThat(meters.deadLetters()).isEqualTo(1_003 * 2);
 
         pollAgain(() -> List.of(backlog("l1002"), backlog("")));
 
-        assertThat(registry.getMeters()).hasSize(3 * 2);
+        assertThat(registry.getMeters()).hasSize(4 * 2);
         assertThat(gauge("dead.letters.stored", "l1002")).isEqualTo(2);
         assertThat(gauge("backlog", "(none)")).isEqualTo(7);
     }

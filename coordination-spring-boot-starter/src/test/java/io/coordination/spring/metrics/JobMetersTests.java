@@ -63,7 +63,7 @@ class JobMetersTests {
         fixture.add("last", FAILURE);
         fixture.time.advance(Duration.ofSeconds(1));
 
-        assertThat(registry.getMeters()).hasSize(3 * (LimitedNames.MAX_NAMES + 1));
+        assertThat(registry.getMeters()).hasSize(6 * (LimitedNames.MAX_NAMES + 1));
         assertThat(gauge("failures", LimitedNames.OTHER)).isOne();
     }
 

@@ -48,7 +48,7 @@ class JobSectionTests {
         assertThat(new JobSection(List.of(new JobGroup(List.of(instance("web", null)), report(null, jobs)))).problems())
                 .extracting(Problem::sentence)
                 .hasSize(17)
-                .startsWith("500 jobs are overdue or keep failing. The first 16 follow.");
+                .startsWith("500 jobs have problems. The first 16 follow.");
     }
 
     @Test

@@ -41,6 +41,13 @@ public record ListenerTransaction(
         boolean run(TransactionStatus status, Runnable listener);
     }
 
+    /** Decides which connection the transaction of a listener uses. */
+    public interface ConnectionSupply {
+
+        /** @param transaction runs the transaction, and in it the given callback just before the listener */
+        boolean run(PlatformTransactionManager manager, HandlerInvocation invocation, Predicate<Runnable> transaction);
+    }
+
     /** Wraps a checked exception, so that it propagates out of the transaction and ends it. */
     private static final class CheckedFailure extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -62,7 +69,7 @@ public record ListenerTransaction(
     /** Runs the work in a transaction with the given propagation. Throws the listener's exception unchanged. */
     public boolean execute(
             PlatformTransactionManager defaultManager,
-            ListenerConnections connections,
+            ConnectionSupply connections,
             int propagation,
             Inbox.Handling handling,
             Work work)

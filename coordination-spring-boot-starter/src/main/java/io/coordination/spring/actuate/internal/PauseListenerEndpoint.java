@@ -1,7 +1,6 @@
 package io.coordination.spring.actuate.internal;
 
 import io.coordination.spring.actuate.Operator;
-import io.coordination.spring.actuate.PauseActions;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;

@@ -22,7 +22,7 @@ public final class LockOnlyWarning {
 
     /** Within a job or on a leader, the task already runs on one instance. */
     private static final List<String> COORDINATED_FRAMES =
-            List.of("io.coordination.spring.job.ScheduledCalls", "io.coordination.election.");
+            List.of("io.coordination.spring.job.ScheduledCalls.run", "io.coordination.election.");
 
     private final Set<String> warnedLocks = ConcurrentHashMap.newKeySet();
 
@@ -38,14 +38,14 @@ public final class LockOnlyWarning {
 
     private static boolean isPlainTask() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .walk(frames -> frames.map(frame -> frame.getClassName() + "." + frame.getMethodName())
                         .filter(name -> isOneOf(SCHEDULER_FRAMES, name) || isOneOf(COORDINATED_FRAMES, name))
                         .map(name -> isOneOf(SCHEDULER_FRAMES, name))
                         .reduce(Boolean::logicalAnd))
                 .orElse(false);
     }
 
-    private static boolean isOneOf(List<String> prefixes, String className) {
-        return prefixes.stream().anyMatch(className::startsWith);
+    private static boolean isOneOf(List<String> prefixes, String method) {
+        return prefixes.stream().anyMatch(method::startsWith);
     }
 }

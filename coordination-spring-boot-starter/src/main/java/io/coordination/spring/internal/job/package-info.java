@@ -1,4 +1,4 @@
-/** The threads of jobs, and the warning about scheduled calls that are not jobs. */
+/** Jobs that are scheduled from code, the threads of jobs, and the warning about tasks that are not jobs. */
 @NullMarked
 package io.coordination.spring.internal.job;
 

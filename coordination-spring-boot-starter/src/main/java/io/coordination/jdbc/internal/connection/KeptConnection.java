@@ -1,4 +1,4 @@
-package io.coordination.jdbc.internal.transaction;
+package io.coordination.jdbc.internal.connection;
 
 import java.sql.Connection;
 import java.sql.SQLException;

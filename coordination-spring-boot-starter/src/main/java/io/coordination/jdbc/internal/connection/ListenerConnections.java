@@ -1,7 +1,9 @@
-package io.coordination.jdbc.internal.transaction;
+package io.coordination.jdbc.internal.connection;
 
 import io.coordination.causal.MessageHandler;
 import io.coordination.causal.internal.HandlerInvocation;
+import io.coordination.jdbc.internal.transaction.ListenerTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.Deque;
@@ -10,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -23,7 +26,7 @@ import org.springframework.util.ClassUtils;
  * message, and so fall ever further behind. Once a listener has had to wait, it keeps each connection for the next
  * messages of the same tenant, for up to a second. Thread-safe.
  */
-public final class ListenerConnections {
+public final class ListenerConnections implements ListenerTransaction.ConnectionSupply {
 
     private static final long SLOW_WAIT_NANOS = Duration.ofMillis(100).toNanos();
     private static final long KEEP_AFTER_SLOW_WAIT_NANOS =
@@ -36,12 +39,6 @@ public final class ListenerConnections {
     private static final boolean HAS_HIBERNATE = Stream.of(
                     "org.hibernate.engine.spi.SessionImplementor", "org.springframework.orm.jpa.JpaTransactionManager")
             .allMatch(name -> ClassUtils.isPresent(name, ListenerConnections.class.getClassLoader()));
-
-    /** A transaction, which must run the callback just before the listener. */
-    @FunctionalInterface
-    interface Transaction {
-        boolean run(Runnable beforeListener);
-    }
 
     private static final class Kept {
 
@@ -65,7 +62,9 @@ public final class ListenerConnections {
     private final SerialTask closer =
             SerialTask.standalone("The return of connections", "coordination-listener-connections", this::closeIdle);
 
-    boolean run(PlatformTransactionManager manager, HandlerInvocation invocation, Transaction transaction) {
+    @Override
+    public boolean run(
+            PlatformTransactionManager manager, HandlerInvocation invocation, Predicate<Runnable> transaction) {
         long startedAt = System.nanoTime();
         Kept kept = takeOrOpen(manager, invocation, startedAt);
         Runnable beforeListener = () -> {
@@ -78,12 +77,12 @@ public final class ListenerConnections {
             }
         };
         if (kept == null) {
-            return transaction.run(beforeListener);
+            return transaction.test(beforeListener);
         }
         boolean isHandled = false;
         kept.connection.bind();
         try {
-            isHandled = transaction.run(beforeListener);
+            isHandled = transaction.test(beforeListener);
             return isHandled;
         } finally {
             if (kept.connection.unbind() && isHandled && isYoung(kept)) {

@@ -1,4 +1,4 @@
-package io.coordination.spring.actuate;
+package io.coordination.spring.actuate.internal;
 
 import io.coordination.runtime.Workers;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.slf4j.Logger;
  * Calls the database on behalf of operators. A caller waits for at most 8 s, after which the call continues in the
  * background. If the call fails or times out, {@code fallback} builds the result from the reason. Thread-safe.
  */
-final class DatabaseCalls {
+public final class DatabaseCalls {
 
     /** Must be shorter than the dashboard's action timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
@@ -24,22 +24,22 @@ final class DatabaseCalls {
     private final Logger log;
     private final Executor executor = Workers.atMost(4, 4, "coordination-action");
 
-    DatabaseCalls(boolean hideData, Logger log) {
+    public DatabaseCalls(boolean hideData, Logger log) {
         this.hideData = hideData;
         this.log = log;
     }
 
-    <T> T read(Supplier<T> query, Function<String, T> fallback) {
+    public <T> T read(Supplier<T> query, Function<String, T> fallback) {
         return withTimeout(query, fallback, ReportText.timedOut("database", TIMEOUT));
     }
 
     /** Runs an action that changes data. The action must log its own outcome, because it may outlast the timeout. */
-    <T> T change(Supplier<T> action, Function<String, T> fallback) {
+    public <T> T change(Supplier<T> action, Function<String, T> fallback) {
         return withTimeout(action, fallback, "The action is still running. Its outcome will be logged.");
     }
 
     /** Logs a failure, and returns its description for the operator. */
-    String reportFailure(Throwable failure) {
+    public String reportFailure(Throwable failure) {
         log.warn("An operator action failed.", failure);
         return ReportText.failedCall("database", failure, hideData);
     }

@@ -1,4 +1,4 @@
-package io.coordination.jdbc.internal.transaction;
+package io.coordination.jdbc.internal.connection;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;

@@ -1,9 +1,9 @@
-package io.coordination.spring.actuate;
+package io.coordination.spring.actuate.internal;
 
-import io.coordination.Internal;
 import io.coordination.durable.DurableListeners;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.spring.actuate.Operator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -14,10 +14,7 @@ import org.springframework.context.ApplicationEventPublisher;
 /**
  * Pauses and resumes jobs or listeners for an operator. Each change is logged and audited. A caller waits for at most 8 s,
  * after which the action continues in the background. Thread-safe.
- *
- * @hidden
  */
-@Internal
 public final class PauseActions {
 
     private final String kind;
@@ -61,7 +58,6 @@ public final class PauseActions {
      * The result of an action.
      *
      * @param done whether the action succeeded; false while it is still running
-     * @hidden
      */
     public record Result(boolean done, String outcome) {}
 

@@ -1,6 +1,5 @@
-package io.coordination.spring.job;
+package io.coordination.spring.internal.job;
 
-import io.coordination.Internal;
 import io.coordination.job.Firing;
 import io.coordination.job.JobDefinition;
 import io.coordination.job.JobRegistry;
@@ -15,6 +14,10 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.spring.job.CronTimes;
+import io.coordination.spring.job.ScheduledCall;
+import io.coordination.spring.job.ScheduledCalls;
+import io.coordination.spring.job.ScheduledMethod;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -30,10 +33,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * The jobs that the application schedules from code. Thread-safe.
- *
- * @hidden
  */
-@Internal
 public final class ProgrammaticJobs implements JobScheduler {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
@@ -177,15 +177,13 @@ public final class ProgrammaticJobs implements JobScheduler {
 
         private void fire(Firing firing) {
             if (!firing.endIfAlreadyClaimed()) {
-                ScheduledCall call =
-                        new ScheduledCall(new ScheduledMethod(this, RUN), definition.name(), firing, registry);
-                calls.run(call, () -> attempt(call));
+                calls.run(new ScheduledMethod(this, RUN), definition.name(), firing, registry, this::attempt);
             }
         }
 
-        private void attempt(ScheduledCall call) {
+        private void attempt() {
+            ScheduledCall call = Objects.requireNonNull(calls.enter(definition.name()));
             Throwable failure = null;
-            call.enter();
             try {
                 if (call.begin(options) != null) {
                     runLocked(call);

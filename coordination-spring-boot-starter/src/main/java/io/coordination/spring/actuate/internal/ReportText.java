@@ -1,23 +1,23 @@
-package io.coordination.spring.actuate;
+package io.coordination.spring.actuate.internal;
 
 import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Formats values and failures for the JSON of the endpoints. */
-final class ReportText {
+public final class ReportText {
 
-    static final int MAX_LENGTH = 256;
-    static final String HIDDEN = "(hidden)";
+    public static final int MAX_LENGTH = 256;
+    public static final String HIDDEN = "(hidden)";
 
     private ReportText() {}
 
-    static String of(Enum<?> constant) {
+    public static String of(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Returns the exception class and message, truncated so that a history of failures stays small. */
-    static @Nullable String of(@Nullable Throwable failure) {
+    public static @Nullable String of(@Nullable Throwable failure) {
         if (failure == null) {
             return null;
         }
@@ -26,7 +26,7 @@ final class ReportText {
         return shortened(message == null ? type : type + ": " + message);
     }
 
-    static String shortened(String text) {
+    public static String shortened(String text) {
         return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
     }
 
@@ -34,17 +34,17 @@ final class ReportText {
      * Extracts the class name from an exception that was stored as text. Text that does not start with a class name is
      * hidden, because an overridden {@code toString} may start with application data.
      */
-    static String exceptionClass(String error) {
+    public static String exceptionClass(String error) {
         String prefix = error.split(":", 2)[0];
         return prefix.matches("[\\w$]+\\.[\\w$.]+") ? prefix : HIDDEN;
     }
 
-    static String failedCall(String source, Throwable failure, boolean hideData) {
+    public static String failedCall(String source, Throwable failure, boolean hideData) {
         return "The " + source + " call failed: "
                 + (hideData ? failure.getClass().getName() : of(failure));
     }
 
-    static String timedOut(String source, Duration timeout) {
+    public static String timedOut(String source, Duration timeout) {
         return "The " + source + " did not answer within " + timeout.toSeconds() + " s.";
     }
 }
