@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.jdbc.internal.fence.FenceRows;
+import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.jdbc.internal.fence.HighWaterMarks;
 import io.coordination.jdbc.internal.fence.JdbcFenceStore;
 import io.coordination.jdbc.internal.schema.Feature;
@@ -48,6 +49,8 @@ public final class JdbcFencingGuard implements Fence {
 
     /** One token table per data source. */
     private final List<HighWaterMarks> tokenTables;
+
+    private final FenceWaits waits = new FenceWaits();
 
     /** Creates a guard that uses the default table, {@value FenceTable#DEFAULT_NAME}. */
     public JdbcFencingGuard(DataSource dataSource) {
@@ -98,7 +101,8 @@ public final class JdbcFencingGuard implements Fence {
      */
     public void check(Resource resource, FencingToken token) {
         HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(tokenTables);
-        HighWaterMarkUpdate update = marks.raise(FenceRows.key(resource), token.value(), errorPrefix(resource));
+        HighWaterMarkUpdate update = waits.<@Nullable HighWaterMarkUpdate>watch(
+                resource, () -> marks.raise(FenceRows.key(resource), token.value(), errorPrefix(resource)));
         if (update == null) {
             throw new StaleTokenException(resource, token);
         }

@@ -15,18 +15,25 @@ import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.internal.fencing.FenceSweeper;
 import io.coordination.spring.transaction.Shop.Access;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
@@ -208,6 +215,34 @@ class FencingRulesTests {
         }
 
         assertThat(shop.committedBalance(id)).isOne();
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void waitForAnAbandonedTransactionIsLogged(CapturedOutput output) throws SQLException {
+        long id = shop.createAccount();
+        Runnable fenced = () -> deposit(shop, id);
+        Runnable guarded = () -> shop.inTransaction(
+                () -> shop.bean(JdbcFencingGuard.class).check(Resource.named("guarded"), new FencingToken(7)));
+        fenced.run();
+        guarded.run();
+        CompletableFuture<Void> calls;
+
+        try (Connection abandoned = database.getConnection();
+                Statement statement = abandoned.createStatement()) {
+            abandoned.setAutoCommit(false);
+            statement.executeUpdate("update coordination_fence set token = token");
+            Executor newThread = task -> new Thread(task).start();
+            calls = CompletableFuture.allOf(
+                    CompletableFuture.runAsync(fenced, newThread), CompletableFuture.runAsync(guarded, newThread));
+
+            Shop.await(() -> output.getAll().contains("fencing check of \"account\"")
+                    && output.getAll().contains("fencing check of \"guarded\""));
+            abandoned.rollback();
+        }
+
+        calls.join();
+        assertThat(shop.committedBalance(id)).isEqualTo(2);
     }
 
     @Test

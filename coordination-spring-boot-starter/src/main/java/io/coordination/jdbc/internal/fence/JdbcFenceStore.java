@@ -76,6 +76,7 @@ public final class JdbcFenceStore implements FenceStore {
     private final CachedRead<Setup> setup = new CachedRead<>(this::readSetup);
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final FenceWaits waits = new FenceWaits();
 
     /** By physical connection, because tenants may share a URL but not their privileges. */
     private final Map<Connection, Boolean> reachesTable = Collections.synchronizedMap(new WeakHashMap<>());
@@ -258,6 +259,10 @@ public final class JdbcFenceStore implements FenceStore {
 
     @Override
     public Protection lock(ThreadTransaction transaction, List<Lease> leases) {
+        return waits.watch(leases.get(0).resource(), () -> lockInDatabase(transaction, leases));
+    }
+
+    private Protection lockInDatabase(ThreadTransaction transaction, List<Lease> leases) {
         TransactionConnection connection = transaction.connection();
         if (connection != null) {
             AdvisoryLocks.warnIfRoutedLazily(connection);
