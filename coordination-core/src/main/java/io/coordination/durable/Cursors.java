@@ -7,7 +7,8 @@ import java.util.function.Function;
 
 /**
  * Records the listeners of a topic and the progress of each. A cursor is identified by its topic, listener and node id;
- * the cursors of the topic itself are identified by their kind, and a pause by its kind and listener. A cursor's position never decreases.
+ * the cursors of the topic itself are identified by their kind, and a pause by its kind and listener. A cursor's
+ * position never decreases.
  *
  * <p>Thread-safe. Calls may block. Failures are reported as described in {@link TopicLog}.
  *

@@ -173,8 +173,8 @@ final class KeyAssignment {
     }
 
     /**
-     * Returns the keys to claim. Deletes the keys that have no deliveries and no lease. A lease that another process has
-     * let expire counts as a crash.
+     * Returns the keys to claim. Deletes the keys that have no deliveries and no lease. A lease that another process
+     * has let expire counts as a crash.
      */
     private List<KeyRow> dueRows() {
         List<KeyRow> dueRows = rows.values().stream()

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This instance's latest snapshot of one topic. A call of a listener begins only on a snapshot that is recent and has no
- * pause, so a pause is in force on all instances once {@link #MAX_AGE} has passed. The heartbeat normally keeps the
+ * This instance's latest snapshot of one topic. A call of a listener begins only on a snapshot that is recent and has
+ * no pause, so a pause is in force on all instances once {@link #MAX_AGE} has passed. The heartbeat normally keeps the
  * snapshot recent. Thread-safe.
  */
 final class RecentProgress {

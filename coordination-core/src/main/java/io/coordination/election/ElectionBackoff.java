@@ -35,7 +35,6 @@ final class ElectionBackoff {
 
     ElectionBackoff(GroupSettings settings, GroupView view) {
         this.view = view;
-
         this.leaseNanos = settings.lease().toNanos();
     }
 
@@ -61,7 +60,6 @@ final class ElectionBackoff {
     }
 
     void reset() {
-
         winner = null;
     }
 

@@ -85,7 +85,9 @@ final class GroupView {
         return term;
     }
 
-    /** Estimates when the lease of the latest leader ends. A process that knows of no leader assumes one at its start. */
+    /**
+     * Estimates when the lease of the latest leader ends. A process that knows of no leader assumes one at its start.
+     */
     long previousLeaseEnd() {
         boolean hasResigned = leader == null && term > 0;
         return hasResigned ? Long.MIN_VALUE : lastSeenAt + settings.lease().toNanos();

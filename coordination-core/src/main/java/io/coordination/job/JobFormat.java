@@ -24,8 +24,8 @@ import org.slf4j.Logger;
  * The storage format of states and histories: lines of space-separated ASCII fields, with times and durations in
  * milliseconds. A later release may add lines, and may append fields to a line.
  *
- * <p>Release 0.3 drops unknown lines when it writes a state, but keeps unknown cursors. So a pause is stored as a cursor
- * and as a line. The cursor preserves the pause, and a missing line shows that release 0.3 has ignored it.
+ * <p>Release 0.3 drops unknown lines when it writes a state, but keeps unknown cursors. So a pause is stored as a
+ * cursor and as a line. The cursor preserves the pause, and a missing line shows that release 0.3 has ignored it.
  */
 final class JobFormat {
 

@@ -13,8 +13,8 @@ import java.util.function.BiFunction;
 import org.slf4j.Logger;
 
 /**
- * Pauses and resumes jobs. A pause is written to the job's row with the same compare-and-set as a claim, so no claim can
- * follow it. Thread-safe.
+ * Pauses and resumes jobs. A pause is written to the job's row with the same compare-and-set as a claim, so no claim
+ * can follow it. Thread-safe.
  */
 record JobPauses(JobWorker worker) {
 

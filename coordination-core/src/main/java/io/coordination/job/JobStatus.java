@@ -11,14 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the job's lock, followed by the key in brackets if it has one
  * @param schedules human-readable descriptions of the schedules
  * @param running the current run on any instance, or null if there is none
- * @param nextRun the time of the next run, or null if the job is paused or has no further ticks. For a running job with a fixed delay,
- *     this is the earliest possible time
+ * @param nextRun the time of the next run, or null if the job is paused or has no further ticks. For a running job with
+ *     a fixed delay, this is the earliest possible time
  * @param lastSuccess the end of the last successful run on any instance, or null if there was none
  * @param failures the number of runs that have failed or crashed since then
  * @param overdue whether a tick has been due for more than a minute without a run. While the job is running, this
  *     applies only after its maximum hold time
  * @param runsLong whether the current run has taken more than ten minutes, and twice as long as the last successful one
- * @param recentSkip the latest ticks that were skipped unintentionally in the last 15 minutes, or null if there are none
+ * @param recentSkip the latest ticks that were skipped unintentionally in the last 15 minutes, or null if there are
+ *     none
  * @param pause null unless the job is paused
  */
 public record JobStatus(

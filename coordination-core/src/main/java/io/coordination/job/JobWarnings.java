@@ -6,7 +6,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Logs the problems of one job: each condition once while it lasts, and skipped ticks once a minute. Not thread-safe. */
+/**
+ * Logs the problems of one job: each condition once while it lasts, and skipped ticks once a minute. Not thread-safe.
+ */
 final class JobWarnings {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.job");

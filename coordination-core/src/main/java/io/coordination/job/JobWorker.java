@@ -227,8 +227,8 @@ final class JobWorker {
     }
 
     /**
-     * Logs and counts ticks whose skipping is stored. Instances that do not share their jobs cannot tell whether another
-     * one has run a tick. The caller must hold the monitor, and then run the callbacks.
+     * Logs and counts ticks whose skipping is stored. Instances that do not share their jobs cannot tell whether
+     * another one has run a tick. The caller must hold the monitor, and then run the callbacks.
      */
     void reportSkips(JobStateMachine job, List<JobRun> skips, List<Runnable> callbacks, ClockReading now) {
         String name = job.name();

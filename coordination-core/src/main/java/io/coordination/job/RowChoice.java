@@ -31,7 +31,9 @@ final class RowChoice {
         this.identity = identity;
     }
 
-    /** Makes the next read look at both candidates again, because another version may have begun to use the other one. */
+    /**
+     * Makes the next read look at both candidates again, because another version may have begun to use the other one.
+     */
     void reconsider() {
         isDue = true;
     }

@@ -52,8 +52,8 @@ public interface ScheduledJobs {
      * {@code @LeaderOnly} job runs only if this instance is the leader.
      *
      * @throws IllegalArgumentException if this instance has no job with this name
-     * @throws IllegalStateException if the job is paused. If this instance has not seen the pause yet, it logs a warning
-     *     instead
+     * @throws IllegalStateException if the job is paused. If this instance has not seen the pause yet, it logs a
+     *     warning instead
      */
     void runNow(String job);
 

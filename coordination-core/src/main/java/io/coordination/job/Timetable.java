@@ -69,7 +69,6 @@ final class Timetable {
     }
 
     Entry add(Schedule schedule, long startsAt, Runnable dispatcher) {
-
         String kind = schedule instanceof Cron
                 ? Claim.CRON
                 : schedule instanceof FixedRate ? Claim.FIXED_RATE : Claim.FIXED_DELAY;

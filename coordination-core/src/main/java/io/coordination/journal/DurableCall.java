@@ -252,8 +252,8 @@ final class DurableCall implements JournaledInterceptor {
     }
 
     /**
-     * The next holder of the lock undoes this attempt, but waits while the attempt is active in its own process. So this
-     * call must not queue behind that holder for long.
+     * The next holder of the lock undoes this attempt, but waits while the attempt is active in its own process. So
+     * this call must not queue behind that holder for long.
      */
     @Override
     public Duration lostLockWait() {

@@ -178,8 +178,7 @@ public interface Journal {
 
     /**
      * Deletes a batch of closed steps whose retention period has expired, leases that expired long ago, and, over
-     * several calls, end records whose steps are gone. Returns
-     * whether more may remain.
+     * several calls, end records whose steps are gone. Returns whether more may remain.
      */
     boolean cleanUp();
 }

@@ -24,8 +24,8 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Advice order: outside {@link WithLock} and {@link AtomicOperation} on the same method, and therefore outside
  * {@code @Transactional}. The method must be synchronous: a return type of {@code CompletionStage}, {@code Mono} or
- * {@code Flux} fails application startup, as does a method that cannot be proxied. A suspending
- * Kotlin function or a {@code Flow} is supported, and is canceled instead of interrupted.
+ * {@code Flux} fails application startup, as does a method that cannot be proxied. A suspending Kotlin function or
+ * a {@code Flow} is supported, and is canceled instead of interrupted.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

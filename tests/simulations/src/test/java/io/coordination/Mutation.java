@@ -30,6 +30,11 @@ public record Mutation(String rule, String expectedViolation, Mutant mutant) {
                 .matches(expectedViolation);
     }
 
+    /** Runs a scripted scenario, which must fail. */
+    public void assertDetectedBy(Runnable scenario) {
+        assertDetectedWithin(1, seed -> scenario.run());
+    }
+
     @Override
     public String toString() {
         return rule;

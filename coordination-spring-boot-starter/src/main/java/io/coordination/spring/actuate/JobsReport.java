@@ -38,7 +38,8 @@ public record JobsReport(
      * @param failures the number of runs that have failed or crashed since the last success
      * @param history the most recent finished runs, newest first; absent if the history was not requested
      * @param longRun the current run if it takes unusually long; otherwise absent
-     * @param recentSkip the latest ticks that were skipped unintentionally in the last 15 minutes; absent if there are none
+     * @param recentSkip the latest ticks that were skipped unintentionally in the last 15 minutes; absent if there are
+     *     none
      * @param pause absent unless the job is paused
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -68,7 +68,9 @@ public final class JobTasks {
         this(finders, registry, calls, placeholders, null);
     }
 
-    /** @param ownThreads runs the jobs that name no scheduler; null to run all of them on the application's scheduler */
+    /**
+     * @param ownThreads runs the jobs that name no scheduler; null to run all of them on the application's scheduler
+     */
     public JobTasks(
             Supplier<List<JobFinder>> finders,
             JobRegistry registry,

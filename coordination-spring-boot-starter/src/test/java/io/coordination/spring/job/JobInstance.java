@@ -35,7 +35,9 @@ record JobInstance(String nodeId, ConfigurableApplicationContext context) {
                 .orElseThrow(() -> new AssertionError(job + " is not among " + jobs().names()));
     }
 
-    /** Returns the stored runs, oldest first. Omits the ticks without a claim, which depend on the speed of the machine. */
+    /**
+     * Returns the stored runs, oldest first. Omits the ticks without a claim, which depend on the speed of the machine.
+     */
     List<JobRun> history(String job) {
         Map<String, List<JobRun>> histories = jobs().histories();
         assertThat(histories.keySet()).contains(job);

@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.coordination.Mutant;
+import io.coordination.Mutation;
 import io.coordination.Pause;
 import io.coordination.causal.MessageHandler;
 import io.coordination.durable.SimulatedShop.Instance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -76,9 +79,19 @@ class PausedListenerTests {
         worker.resume();
         shop.advance(Duration.ofSeconds(30));
 
-        assertThat(handled).isEmpty();
+        assertThat(handled).as("no call begins in a pause").isEmpty();
         assertThat(operator.backlogs()).containsEntry("shipping", 1L);
         assertThat(shop.deadLetters).isEmpty();
+    }
+
+    @Tag("mutations")
+    @Test
+    void mutationIsDetected() {
+        new Mutation(
+                        "a call relies on an old snapshot of the pauses",
+                        ".*no call begins in a pause.*",
+                        Mutant.of(RecentProgress.class, "< MAX_AGE.toNanos()", "< Long.MAX_VALUE"))
+                .assertDetectedBy(this::callThatWasDispatchedBeforePauseDoesNotBegin);
     }
 
     @Test

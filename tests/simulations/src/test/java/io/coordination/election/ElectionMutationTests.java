@@ -62,12 +62,13 @@ class ElectionMutationTests {
                         new InjectedDefect("", Duration.ZERO)),
                 Arguments.of(
                         new Mutation(
-                                "a winner without the store only causes another election",
+                                "a winner without the store wins the next election too",
                                 ".* there is no leader .* after the last fault",
                                 Mutant.of(
-                                        Election.class,
-                                        "if (view.isAlone() || lateWinner != null) {",
-                                        "backoff.reserve(null, now); if (view.isAlone()) {")),
+                                                Election.class,
+                                                "if (view.isAlone() || lateWinner != null) {",
+                                                "backoff.reserve(null, now); if (view.isAlone()) {")
+                                        .and(Election.class, "isWilling && !probe.hasFailed()", "isWilling")),
                         InjectedDefect.NONE),
                 Arguments.of(
                         new Mutation(

@@ -29,6 +29,7 @@ final class ElectionWalk {
     static final String GROUP = "expiry";
 
     private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final List<Cut> CUTS = List.of(Cut.BOTH_WAYS, Cut.ANSWERS);
 
     final Map<String, Long> counts = new TreeMap<>();
     final SplittableRandom random;
@@ -128,7 +129,7 @@ final class ElectionWalk {
         } else if (roll < 42) {
             links.restore(node, other);
         } else if (roll < 50) {
-            process.storeCut = process.storeCut == Cut.NONE ? Cut.values()[1 + random.nextInt(2)] : Cut.NONE;
+            process.storeCut = process.storeCut == Cut.NONE ? CUTS.get(random.nextInt(CUTS.size())) : Cut.NONE;
             addTrace(process.self + " has the store cut " + process.storeCut);
             count("store cuts " + process.storeCut);
         } else if (roll < 55) {

@@ -3,12 +3,15 @@ package io.coordination.job;
 import static io.coordination.job.VirtualJobs.EVERY_SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.Mutant;
+import io.coordination.Mutation;
 import io.coordination.job.internal.JobIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +38,7 @@ class JobIdentityTests {
         onNewer.clear();
         jobs.advanceSeconds(10);
         assertThat(Stream.concat(onOlder.stream(), onNewer.stream()))
+                .as("each tick runs once")
                 .hasSize(10)
                 .doesNotHaveDuplicates();
     }
@@ -53,6 +57,19 @@ class JobIdentityTests {
         assertThat(newer.names()).containsExactly("billing", "billing (remind)");
         assertThat(newer.status("billing (bill)")).map(JobStatus::name).hasValue("billing");
         assertThat(reminders).hasSizeGreaterThanOrEqualTo(5);
+    }
+
+    @Tag("mutations")
+    @Test
+    void mutationIsDetected() {
+        new Mutation(
+                        "a job's name depends on the other methods of its lock",
+                        ".*each tick runs once.*",
+                        Mutant.of(
+                                RowChoice.class,
+                                "Optional.of(choose(rows, timetable))",
+                                "Optional.of(identity.defaultName())"))
+                .assertDetectedBy(() -> addedMethodLeavesFirstJobAsItIs(false));
     }
 
     @Test

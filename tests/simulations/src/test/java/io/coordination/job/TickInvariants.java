@@ -181,7 +181,9 @@ final class TickInvariants {
         firstReadsSinceWrite.putIfAbsent(reader, simulation.now());
     }
 
-    /** An instance that first sees a claim when it is already old cannot know whether an outage has silenced its owner. */
+    /**
+     * An instance that first sees a claim when it is already old cannot know whether an outage has silenced its owner.
+     */
     private boolean hasMissedOutage(Machine observer) {
         return firstReadsSinceWrite.getOrDefault(observer, 0L) > sentAt + lease / 2;
     }

@@ -34,6 +34,9 @@ class DurableOperationScenarioTests {
     class PausedOwners extends PausedOwnerCases {}
 
     @Nested
+    class LostLocks extends LostLockCases {}
+
+    @Nested
     class Recoveries extends RecoveryCases {}
 
     @Nested

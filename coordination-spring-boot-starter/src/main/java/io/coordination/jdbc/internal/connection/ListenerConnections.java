@@ -7,6 +7,7 @@ import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -103,7 +104,7 @@ public final class ListenerConnections implements ListenerTransaction.Connection
         }
         Object tenant = Objects.requireNonNull(invocation.tenant()).get();
         Deque<Kept> candidates = idleOf(invocation.handler());
-        for (Kept candidate : candidates) {
+        for (Kept candidate : List.copyOf(candidates)) {
             if (candidate.tenant.equals(tenant) && candidates.remove(candidate)) {
                 return candidate;
             }
@@ -133,7 +134,7 @@ public final class ListenerConnections implements ListenerTransaction.Connection
 
     private void closeIdle() {
         for (Deque<Kept> connections : idle.values()) {
-            for (Kept kept : connections) {
+            for (Kept kept : List.copyOf(connections)) {
                 if (System.nanoTime() - kept.idleSince < MAX_IDLE_TIME.toNanos()) {
                     closer.requestAfter(MAX_IDLE_TIME.dividedBy(2));
                 } else if (connections.remove(kept)) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds end records whose steps are gone. An owner that was paused for longer than the retention period writes them. The
- * table may have millions of rows, so each call checks only the next page. Thread-safe.
+ * Finds end records whose steps are gone. An owner that was paused for longer than the retention period writes them.
+ * The table may have millions of rows, so each call checks only the next page. Thread-safe.
  */
 public final class OrphanedEnds {
 

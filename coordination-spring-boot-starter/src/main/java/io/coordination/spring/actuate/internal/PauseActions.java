@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Pauses and resumes jobs or listeners for an operator. Each change is logged and audited. A caller waits for at most 8 s,
- * after which the action continues in the background. Thread-safe.
+ * Pauses and resumes jobs or listeners for an operator. Each change is logged and audited. A caller waits for at most 8
+ * s, after which the action continues in the background. Thread-safe.
  */
 public final class PauseActions {
 

@@ -43,7 +43,9 @@ public final class JobThreads implements AutoCloseable {
         });
     }
 
-    /** Returns a future that completes when the current calls have ended, except one that is closing the application. */
+    /**
+     * Returns a future that completes when the current calls have ended, except one that is closing the application.
+     */
     public CompletableFuture<?> whenIdle() {
         return CompletableFuture.allOf(running.entrySet().stream()
                 .filter(call -> !call.getKey().equals(Thread.currentThread()) && !RunningBody.isExiting(call.getKey()))

@@ -93,7 +93,7 @@ public final class ProgrammaticJobs implements JobScheduler {
                 previous.registration.cancel();
             } else if (jobs.size() >= MAX_JOBS) {
                 throw new IllegalStateException(
-                        "The job " + definition.name() + " is not scheduled, because this instance" + " already has "
+                        "The job " + definition.name() + " is not scheduled, because this instance already has "
                                 + MAX_JOBS + " jobs from code. Remove the jobs that are no longer needed.");
             } else {
                 requireUnusedName(definition.name());
@@ -110,8 +110,8 @@ public final class ProgrammaticJobs implements JobScheduler {
     private void requireUnusedName(String name) {
         if (registry.hasJobWithLock(name)) {
             throw new IllegalArgumentException(
-                    "The job " + name
-                            + " cannot be scheduled from code, because a @Scheduled method has that name. Choose another name.");
+                    "The job " + name + " cannot be scheduled from code, because a @Scheduled method has that name."
+                            + " Choose another name.");
         }
     }
 

@@ -159,7 +159,7 @@ class DatabaseSwitchTests {
             sellAndAwait(context, "lost", 10);
             await().until(() -> database.jdbc()
                             .queryForObject(
-                                    "select min(log_position) from coordination_outbox_cursor where kind <> 'WORKER' and topic = 'sales'",
+                                    "select min(log_position) from coordination_outbox_cursor where kind not in ('WORKER', 'PAUSABLE') and topic = 'sales'",
                                     Long.class)
                     == 10);
 

@@ -30,7 +30,6 @@ import org.springframework.scheduling.annotation.Schedules;
  * @param lock the lock declared by {@code @SchedulerLock}, which is one of the locks of {@code lockedMethod}
  */
 public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, ScheduledCalls calls) {
-
     /**
      * Returns null if the method is not a job. The result must not be used if {@code attributes} reports problems
      * afterwards.
@@ -49,7 +48,6 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
 
         SchedulerLock annotation =
                 Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, SchedulerLock.class));
-
         JobSettings baseSettings = JobSettings.of(lock.options().lease())
                 .withFiresWithoutStore(lockedMethod.onStoreFailure() != OnStoreFailure.SKIP);
         JobSettings settings = attributes.tryCreate(
@@ -113,7 +111,6 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
     /** Begins a scheduled call by claiming its tick. Returns the tick, or null if the call must be skipped. */
     public @Nullable JobTick begin(ScheduledCall call) {
         JobTick tick = call.begin(lock.options());
-
         if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
             throw new JobNotStartedException(MethodNames.describe(locked.method()), tick);
         }
