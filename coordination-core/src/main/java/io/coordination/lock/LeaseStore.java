@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain Permit permits}, and a call affects only the resource that it names.
  *
  * <p>Time: the store measures a lease on its own clock, and keeps it for at least as long as the requester assumes.
- * Only durations are transmitted, never instants.
+ * The length of a lease is never derived from an instant of another clock.
  *
  * <p>Fencing tokens: the store issues the fencing token base of a grant atomically with the grant, as {@code max(last
  * base + 1, clock of the issuer in microseconds)}.

@@ -4,6 +4,7 @@ import io.coordination.Internal;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.lock.FailureIsolation;
 import io.coordination.jdbc.internal.lock.LeaseProtocol;
 import io.coordination.jdbc.internal.lock.LockRows;
@@ -25,6 +26,7 @@ import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.Ticket;
+import io.coordination.lock.internal.RequestDeadline;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -57,6 +59,8 @@ import org.springframework.jdbc.BadSqlGrammarException;
  */
 public final class JdbcLeaseStore implements BlockingLeaseStore {
 
+    private static final int MAX_LATE_ATTEMPTS = 3;
+
     private final Database database;
     private final LockTable table;
     private final TableSet tables;
@@ -66,6 +70,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     private final @Nullable WakeUpEncryption encryption;
 
     private final FailureIsolation failureIsolation;
+    private final RequestDeadline deadline;
     private final AtomicReference<@Nullable LeaseProtocol> protocol = new AtomicReference<>();
     private volatile boolean isDurable;
 
@@ -79,6 +84,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         this.tables = new TableSet(Feature.LOCK, table.name());
         this.database = tables.in(dataSource, timeout);
         this.table = table;
+        this.deadline = new RequestDeadline(timeout, System::nanoTime);
         this.wakeUps = wakeUps;
         this.encryption = wakeUps != null && wakeUps.isExposed() ? WakeUpEncryption.of(table, wakeUps) : null;
         this.failureIsolation = new FailureIsolation(this::lockedRows, timeout);
@@ -116,8 +122,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     @Override
     public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws SQLException {
-        return unwrapSqlException(() ->
-                        database.call(jdbc -> Optional.ofNullable(protocol(jdbc).reacquire(jdbc, released, request))))
+        return unwrapSqlException(() -> repeatIfLate(() ->
+                        database.call(jdbc -> Optional.ofNullable(protocol(jdbc).reacquire(jdbc, released, request)))))
                 .orElse(null);
     }
 
@@ -207,13 +213,31 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     private List<AcquireAnswer> acquireAll(List<LeaseRequest> requests) {
-        return requests.stream().allMatch(request -> request.permit() == null)
+        List<AcquireAnswer> answers = repeatIfLate(() -> requests.stream().allMatch(request -> request.permit() == null)
                 ? runAndSendWakeUps((jdbc, toSend) -> protocol(jdbc).acquire(jdbc, requests, toSend))
-                : runAndSendWakeUps((jdbc, toSend) -> new PermitSearch(protocol(jdbc), jdbc, toSend).acquire(requests));
+                : runAndSendWakeUps(
+                        (jdbc, toSend) -> new PermitSearch(protocol(jdbc), jdbc, toSend).acquire(requests)));
+        answers.forEach(deadline::onAnswer);
+        return answers;
     }
 
     private List<RenewAnswer> renewAll(List<LeaseRequest> requests) {
-        return database.call(Purpose.RENEWAL, jdbc -> protocol(jdbc).renew(jdbc, requests));
+        return repeatIfLate(
+                () -> database.call(Purpose.RENEWAL, jdbc -> protocol(jdbc).renew(jdbc, requests)));
+    }
+
+    /** The database reports a missed {@link RequestDeadline} as an overflow. */
+    private <T> T repeatIfLate(Supplier<T> statements) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return statements.get();
+            } catch (DataAccessException failure) {
+                if (attempt == MAX_LATE_ATTEMPTS || !SqlErrors.isNumericOverflow(failure)) {
+                    throw failure;
+                }
+                deadline.onRefused();
+            }
+        }
     }
 
     private List<ReleaseAnswer> releaseAll(List<LeaseRelease> releases) {
@@ -262,7 +286,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     private LeaseProtocol protocol(Session jdbc) {
         if (protocol.get() == null) {
-            LockRows rows = new LockRows(jdbc, table, encryption == null ? "" : LeaseRow.DECRYPTION_MARKER);
+            LockRows rows = new LockRows(jdbc, table, encryption == null ? "" : LeaseRow.DECRYPTION_MARKER, deadline);
             protocol.compareAndSet(null, new LeaseProtocol(rows, wakeUps));
         }
         return Objects.requireNonNull(protocol.get());

@@ -9,6 +9,7 @@ import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
+import io.coordination.lock.internal.RequestDeadline;
 import io.coordination.redis.RedisDriver.Invocation;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.Workers;
@@ -19,7 +20,9 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 
 /**
@@ -31,12 +34,12 @@ final class LeaseScripts implements LeaseBatches {
     /** Redis serves no other client while a script runs. A script with this many locks takes about two milliseconds. */
     private static final int MAX_LOCKS_PER_SCRIPT = 250;
 
-    private static final Script ACQUIRE = Script.read("batch", "take", "acquire");
-    private static final Script SEARCH_PERMITS = Script.read("batch", "take", "permit");
-    private static final Script RENEW = Script.read("batch", "renew");
-    private static final Script RELEASE = Script.read("batch", "release");
-    private static final Script CHECK_FREE = Script.read("batch", "free");
-    private static final Script REACQUIRE = Script.read("reacquire");
+    private static final Script ACQUIRE = Script.read("now", "deadline", "batch", "take", "acquire");
+    private static final Script SEARCH_PERMITS = Script.read("now", "deadline", "batch", "take", "permit");
+    private static final Script RENEW = Script.read("now", "deadline", "batch", "renew");
+    private static final Script RELEASE = Script.read("now", "batch", "release");
+    private static final Script CHECK_FREE = Script.read("now", "batch", "free");
+    private static final Script REACQUIRE = Script.read("now", "deadline", "reacquire");
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
 
@@ -45,6 +48,7 @@ final class LeaseScripts implements LeaseBatches {
     private final String channel;
     private final int replicas;
     private final Sharding sharding;
+    private final RequestDeadline deadline = new RequestDeadline(RedisDriver.TIMEOUT, System::nanoTime);
 
     /** Takes replies off the client's event loop, because the manager calls observers, which may use Redis. */
     private final Executor replyExecutor = Callbacks.on(Workers.onDemand("coordination-redis-replies"));
@@ -77,6 +81,9 @@ final class LeaseScripts implements LeaseBatches {
     /** The first call waits for the probe of {@link Sharding}, without blocking if the store is asynchronous. */
     private <R, A> List<CompletableFuture<A>> afterProbe(
             List<R> requests, Function<List<R>, List<CompletableFuture<A>>> call) {
+        if (requests.isEmpty()) {
+            return List.of();
+        }
         CompletableFuture<Boolean> probe = sharding.detect();
         if (probe.isDone() || !isAsynchronous()) {
             RedisDriver.await(probe);
@@ -114,14 +121,27 @@ final class LeaseScripts implements LeaseBatches {
             return answers(
                     requests,
                     invocations,
-                    run(connections.mainDriver(), script, withHighestToken),
-                    AcquireScriptCodec::parseReply);
+                    runBeforeDeadline(connections.mainDriver(), script, withHighestToken, requests.get(0)),
+                    this::parseAcquireReply);
         }
-        RedisDriver.ReplicatedReplies result =
-                replicationDriver.runAndAwaitReplicas(script, withHighestToken, replicas);
+        RedisDriver.ReplicatedReplies result = replicationDriver.runAndAwaitReplicas(
+                script, withDeadline(withHighestToken, deadline.of(requests.get(0))), replicas);
+        if (result.replies().stream()
+                .anyMatch(reply ->
+                        reply.handle((values, failure) -> isLate(failure)).join())) {
+            deadline.onRefused();
+            result = replicationDriver.runAndAwaitReplicas(
+                    script, withDeadline(withHighestToken, RequestDeadline.NONE), replicas);
+        }
         List<CompletableFuture<AcquireAnswer>> answers =
-                answers(requests, invocations, result.replies(), AcquireScriptCodec::parseReply);
+                answers(requests, invocations, result.replies(), this::parseAcquireReply);
         return result.replicas() >= replicas ? answers : revokeGrants(requests, answers, result.replicas());
+    }
+
+    private AcquireAnswer parseAcquireReply(LeaseRequest request, Object reply) {
+        AcquireAnswer answer = AcquireScriptCodec.parseReply(request, reply);
+        deadline.onAnswer(answer);
+        return answer;
     }
 
     private List<String> withHighestTokenKey(List<String> locks) {
@@ -200,16 +220,17 @@ final class LeaseScripts implements LeaseBatches {
             return null;
         }
         RedisDriver.await(sharding.detect());
-        long tokenBase = (Long) connections
-                .mainDriver()
-                .call(
-                        REACQUIRE,
-                        withHighestTokenKey(List.of(key(request.resource()))),
+        Invocation invocation = new Invocation(
+                withHighestTokenKey(List.of(key(request.resource()))),
+                List.of(
                         released.toString(),
                         request.ticket().toString(),
                         request.holder().thread(),
-                        AcquireScriptCodec.toMicros(request.lease()))
-                .get(0);
+                        AcquireScriptCodec.toMicros(request.lease())));
+        long tokenBase = (Long)
+                RedisDriver.await(runBeforeDeadline(connections.mainDriver(), REACQUIRE, List.of(invocation), request)
+                                .get(0))
+                        .get(0);
         return tokenBase == 0 ? null : new AcquireAnswer.Granted(tokenBase, request.sentAt(), false);
     }
 
@@ -226,7 +247,7 @@ final class LeaseScripts implements LeaseBatches {
         return answers(
                 requests,
                 invocations,
-                run(connections.renewalDriver(), RENEW, invocations),
+                runBeforeDeadline(connections.renewalDriver(), RENEW, invocations, requests.get(0)),
                 (request, answer) -> answer.equals(0L)
                         ? new RenewAnswer.NotHeld()
                         : new RenewAnswer.Renewed(request.sentAt(), answer.equals(2L)));
@@ -286,6 +307,38 @@ final class LeaseScripts implements LeaseBatches {
         if (connections.isImplicit()) {
             connections.close();
         }
+    }
+
+    /** Repeats each invocation that Redis refuses as late. */
+    private List<CompletableFuture<List<?>>> runBeforeDeadline(
+            RedisDriver redis, Script script, List<Invocation> invocations, LeaseRequest first) {
+        List<CompletableFuture<List<?>>> results = run(redis, script, withDeadline(invocations, deadline.of(first)));
+        return IntStream.range(0, results.size())
+                .mapToObj(i -> results.get(i).exceptionallyCompose(failure -> {
+                    if (!isLate(failure)) {
+                        return results.get(i);
+                    }
+                    deadline.onRefused();
+                    return run(redis, script, withDeadline(List.of(invocations.get(i)), RequestDeadline.NONE))
+                            .get(0);
+                }))
+                .toList();
+    }
+
+    private static List<Invocation> withDeadline(List<Invocation> invocations, long micros) {
+        return invocations.stream()
+                .map(invocation -> new Invocation(
+                        invocation.keys(),
+                        Stream.concat(invocation.arguments().stream(), Stream.of(Long.toString(micros)))
+                                .toList()))
+                .toList();
+    }
+
+    private static boolean isLate(@Nullable Throwable failure) {
+        return failure != null
+                && String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure)
+                                .getMessage())
+                        .startsWith("LATE ");
     }
 
     private List<CompletableFuture<List<?>>> run(RedisDriver redis, Script script, List<Invocation> invocations) {

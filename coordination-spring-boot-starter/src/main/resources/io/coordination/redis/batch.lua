@@ -1,8 +1,5 @@
 -- Prepended to the scripts that process a batch.
 -- KEYS: locks. ARGV: the wake-up channel, then the same number of arguments for each lock.
-local time = redis.call('TIME')
-local now = time[1] * 1000000 + time[2]
-
 local function text(number) return string.format('%d', number) end
 
 -- A lock that is not released is kept a little longer than its lease, so that its waiters keep their order

@@ -3,8 +3,6 @@
 -- Returns the token base, or 0 if nothing was changed.
 local row = redis.call('HMGET', KEYS[1], 'owner', 'base', 'next-ticket', 'others')
 if row[1] ~= ARGV[1] or row[3] ~= '0' or row[4] ~= '0' then return {0} end
-local time = redis.call('TIME')
-local now = time[1] * 1000000 + time[2]
 local base = math.max(row[2] + 1, now)
 redis.call('HSET', KEYS[1], 'owner', ARGV[2], 'thread', ARGV[3], 'base', string.format('%.0f', base), 'until', string.format('%.0f', now + ARGV[4]))
 redis.call('PEXPIRE', KEYS[1], string.format('%.0f', ARGV[4] / 1000 + 10000))

@@ -100,6 +100,10 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return "?";
     }
 
+    default String bigintParameter() {
+        return "?";
+    }
+
     // ---- connections
 
     /**

@@ -101,8 +101,13 @@ record H2Dialect() implements Dialect {
     }
 
     @Override
+    public String bigintParameter() {
+        return "cast(? as bigint)";
+    }
+
+    @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        String row = "(" + rules.row(CLAIM_PARAMETERS, now(), "cast(? as bigint)") + ")";
+        String row = "(" + rules.row(CLAIM_PARAMETERS, now(), bigintParameter()) + ")";
         Sql merge = new Sql("select " + LeaseRow.columns(now()) + " from final table (merge into " + rules.table()
                         + " as held using (values ")
                 .addEach(claims, ", ", claim -> new Sql(row, claim.values()))

@@ -153,6 +153,7 @@ public record PostgresDialect() implements Dialect {
                         + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
                         + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + UPSERT_ASSIGNMENTS
                         + " returning " + LeaseRow.columns(now()),
+                claims.get(0).headroom(),
                 toTextArray(claims, Claim::id),
                 toTextArray(claims, Claim::name),
                 toTextArray(claims, Claim::key),
@@ -195,7 +196,8 @@ public record PostgresDialect() implements Dialect {
                         .toArray(),
                 searches.stream()
                         .mapToInt(permitClaim -> permitClaim.first().limit())
-                        .toArray());
+                        .toArray(),
+                claims.get(0).headroom());
         return query(
                 jdbc,
                 search,

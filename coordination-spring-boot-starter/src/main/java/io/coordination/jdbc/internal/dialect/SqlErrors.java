@@ -38,6 +38,9 @@ public final class SqlErrors {
     /** The MariaDB and MySQL error code for a name that no table can have. */
     private static final int INVALID_TABLE_NAME = 1103;
 
+    /** The MariaDB and MySQL error code for an overflow, which the MySQL driver reports as a truncation. */
+    private static final int VALUE_OUT_OF_RANGE = 1690;
+
     private static final String ACCESS_DENIED_IN_POSTGRES = "42501";
 
     /**
@@ -121,6 +124,10 @@ public final class SqlErrors {
 
     public static boolean isSerializationFailure(Exception failure) {
         return sqlState(failure).equals("40001");
+    }
+
+    public static boolean isNumericOverflow(Exception failure) {
+        return sqlState(failure).equals("22003") || errorCode(failure) == VALUE_OUT_OF_RANGE;
     }
 
     public static boolean isDivisionByZero(Exception failure) {

@@ -16,6 +16,7 @@ import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Permit;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
+import io.coordination.lock.internal.RequestDeadline;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,6 +45,7 @@ public final class LockRows {
     private final String now;
     private final TakeRules rules;
     private final String ticketMarker;
+    private final RequestDeadline deadline;
 
     /**
      * Reads the format of the table.
@@ -51,14 +53,16 @@ public final class LockRows {
      * @param ticketMarker {@link LeaseRow#DECRYPTION_MARKER}, or empty
      * @throws IllegalStateException if locks are not supported on this database
      */
-    public LockRows(Session jdbc, LockTable table, String ticketMarker) {
+    public LockRows(Session jdbc, LockTable table, String ticketMarker, RequestDeadline deadline) {
         this.ticketMarker = ticketMarker;
+        this.deadline = deadline;
         this.dialect = jdbc.dialect();
         dialect.requireLockSupport(jdbc);
         this.table = table.name();
         this.format = TableFormat.of(jdbc, table.name(), table.application());
         this.now = dialect.now();
-        this.rules = new TakeRules(table.name(), format.columnSuffix(), format.valueSuffix(), now);
+        this.rules = new TakeRules(
+                table.name(), format.columnSuffix(), format.valueSuffix(), now, dialect.bigintParameter());
     }
 
     public String id(Resource resource) {
@@ -80,7 +84,8 @@ public final class LockRows {
                 request.ticket().micros(),
                 format.replaceUnsupportedCharacters(
                         sanitizeThreadName(request.holder().thread())),
-                Sql.toMicros(request.lease()));
+                Sql.toMicros(request.lease()),
+                Long.MAX_VALUE - deadline.of(request));
     }
 
     /**
@@ -115,13 +120,14 @@ public final class LockRows {
      */
     boolean reacquire(Session jdbc, Ticket released, Claim claim) {
         Sql update = new Sql(
-                update() + "owner = ?, ticket = ?, thread = ?, lease_until = " + now
-                        + " + ?, token_base = greatest(token_base + 1, " + now
+                update() + "owner = ?, ticket = ?, thread = ?, lease_until = " + now + " + " + rules.beforeDeadline("?")
+                        + ", token_base = greatest(token_base + 1, " + now
                         + ") where id = ? and owner = ? and next_ticket = 0 and others_wait = 0",
                 claim.owner(),
                 claim.ticket(),
                 claim.thread(),
                 claim.lease(),
+                claim.headroom(),
                 claim.id(),
                 encode(released));
         return dialect.update(jdbc, update, Commit.DURABLE) == 1;
@@ -143,8 +149,8 @@ public final class LockRows {
                                 entry -> new Sql("when ? then " + entry.getValue(), entry.getKey()))
                         .add(" else " + defaultLease + " end");
         Sql update = new Sql(update() + "lease_until = greatest(lease_until, " + now + " + ")
-                .add(leaseDuration)
-                .add(")")
+                .add(rules.beforeDeadline(leaseDuration.text()), leaseDuration.values())
+                .add(")", claims.get(0).headroom())
                 .add(heldByCondition(
                         claims.stream().map(Claim::id).toList(),
                         claims.stream().map(Claim::owner).toList()));

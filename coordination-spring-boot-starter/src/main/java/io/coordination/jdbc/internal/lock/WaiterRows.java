@@ -43,6 +43,7 @@ record WaiterRows(LockRows rows) {
                         rows.encode(waiter.ticket()),
                         waiter.ticket().micros(),
                         "",
+                        0,
                         0))
                 .toList();
         rows.tryAcquire(jdbc, claims);

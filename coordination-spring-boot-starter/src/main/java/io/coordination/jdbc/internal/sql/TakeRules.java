@@ -19,7 +19,7 @@ package io.coordination.jdbc.internal.sql;
  * @param valueSuffix the matching suffix for the value list
  * @param now the SQL expression for the current database time
  */
-public record TakeRules(String table, String columnSuffix, String valueSuffix, String now) {
+public record TakeRules(String table, String columnSuffix, String valueSuffix, String now, String bigintParameter) {
 
     public static final String COLUMNS =
             "id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until, next_owner, next_ticket, others_wait";
@@ -34,9 +34,19 @@ public record TakeRules(String table, String columnSuffix, String valueSuffix, S
      *
      * @param claim expressions for the id, name, key, owner, ticket and thread of a {@link Claim}
      * @param tokenBase an expression for the fencing token base, which evaluates to the current time
+     * @param lease an expression for the lease, after which follows a parameter for {@link #beforeDeadline}
      */
     public String row(String claim, String tokenBase, String lease) {
-        return claim + ", " + tokenBase + ", " + now + " + " + lease + ", '', 0, 0" + valueSuffix;
+        return claim + ", " + tokenBase + ", " + now + " + " + beforeDeadline(lease) + ", '', 0, 0" + valueSuffix;
+    }
+
+    /**
+     * Returns an expression for the lease that fails its statement once a deadline has passed. It has one more
+     * parameter, the headroom: the largest bigint minus the deadline. An overflow is the only error that an expression
+     * can raise in every database and SQL mode.
+     */
+    public String beforeDeadline(String lease) {
+        return "least(" + lease + ", " + now + " + " + bigintParameter + ")";
     }
 
     /**

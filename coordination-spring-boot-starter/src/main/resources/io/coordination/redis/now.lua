@@ -1,0 +1,4 @@
+-- Prepended to the scripts of locks.
+local time = redis.call('TIME')
+local now = time[1] * 1000000 + time[2]
+
