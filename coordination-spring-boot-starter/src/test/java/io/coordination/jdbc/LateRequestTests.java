@@ -82,8 +82,10 @@ class LateRequestTests {
     }
 
     static Stream<Arguments> databaseCalls() {
-        return Stream.of(RealDatabase.POSTGRESQL, RealDatabase.MARIADB)
-                .flatMap(database -> Stream.of(Call.values()).map(call -> Arguments.of(database, call)));
+        return Stream.concat(
+                Stream.of(RealDatabase.POSTGRESQL, RealDatabase.MARIADB)
+                        .flatMap(database -> Stream.of(Call.values()).map(call -> Arguments.of(database, call))),
+                Stream.of(Arguments.of(RealDatabase.MYSQL, Call.ACQUIRE)));
     }
 
     @ParameterizedTest
@@ -93,7 +95,8 @@ class LateRequestTests {
         Matcher port = PORT.matcher(database.url());
         assertThat(port.find()).isTrue();
         try (HoldingRelay relay = new HoldingRelay(Integer.parseInt(port.group(1)))) {
-            DataSource relayed = new DriverManagerDataSource(port.replaceFirst(":" + relay.port() + "/"));
+            DataSource relayed = new DriverManagerDataSource(port.replaceFirst(":" + relay.port() + "/")
+                    + (database == RealDatabase.MYSQL ? "&sslMode=DISABLED" : ""));
             verify(call, new JdbcLeaseStore(relayed, table, Duration.ofSeconds(2), null), relay);
         }
     }
