@@ -44,9 +44,8 @@ public final class FenceWaits {
         if (now - next >= 0 && nextWarningAt.compareAndSet(next, now + WARNING_INTERVAL.toNanos())) {
             log.warn(
                     "The fencing check of {} has waited {} s for the database. An earlier holder may have left a"
-                            + " transaction open, because its instance is paused or cut off. To limit such waits, set"
-                            + " idle_in_transaction_session_timeout on PostgreSQL, idle_transaction_timeout on MariaDB,"
-                            + " or wait_timeout on MySQL.",
+                            + " transaction open, because its instance is paused or cut off. To shorten such waits, set"
+                            + " the database's timeout for idle transactions; see the production checklist.",
                     resource,
                     WARN_AFTER.toSeconds());
         }
