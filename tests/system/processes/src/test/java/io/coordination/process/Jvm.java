@@ -15,6 +15,11 @@ final class Jvm {
 
     private Jvm() {}
 
+    /** Creates the {@link ClassDataArchive} now. The first command would otherwise do so, which takes half a minute. */
+    static void prepareArchive() {
+        Object unused = ARCHIVE.get();
+    }
+
     /** Returns the command. With the test class path, it uses the {@link ClassDataArchive}. */
     static ProcessBuilder command(Class<?> main, String classPath, List<String> arguments) {
         List<String> javaArguments = new ArrayList<>(List.of("-Xms96m", "-Xmx96m", main.getName()));

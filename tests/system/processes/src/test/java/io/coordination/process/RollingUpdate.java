@@ -102,6 +102,8 @@ final class RollingUpdate {
         PrintStream out = System.out;
         // Keep log output from being interleaved with the results
         System.setOut(System.err);
+        // Not during the first restart, because the other members wait only 30 s for the stopped one
+        Jvm.prepareArchive();
         boolean passed = true;
         for (Store store : stores) {
             // Instances on a database or Redis discover each other, unless their release does not support that
