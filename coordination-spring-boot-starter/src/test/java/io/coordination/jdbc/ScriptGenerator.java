@@ -101,8 +101,17 @@ public record ScriptGenerator(List<TableChange> changes) {
         }
         String guard = "alter table %1$s add constraint if not exists %1$s_is_being_changed check (false) nocheck"
                 .formatted(change.table());
+        String awaitEarlierStatements =
+                ("set @waited = (select attempt from system_range(1, 9000000000000000000) attempts(attempt)"
+                                + " where not exists (select attempt from INFORMATION_SCHEMA.SESSIONS other, INFORMATION_SCHEMA.SESSIONS own"
+                                + " where own.SESSION_ID = session_id() and other.SESSION_ID <> own.SESSION_ID"
+                                + " and other.EXECUTING_STATEMENT_START <= own.EXECUTING_STATEMENT_START"
+                                + " and locate(upper('%s'), upper(other.EXECUTING_STATEMENT)) > 0) fetch first row only)")
+                        .formatted(change.table());
         return "-- The constraint refuses inserts and updates meanwhile, because H2 would lose them.\n"
+                + "-- The query then waits for the statements that began before the constraint existed.\n"
                 + ifMissing.formatted(count, quote(guard))
+                + ifMissing.formatted(count, quote(awaitEarlierStatements))
                 + ifMissing.formatted(count, quote(statement))
                 + "alter table %1$s drop constraint if exists %1$s_is_being_changed;\n".formatted(change.table());
     }

@@ -138,7 +138,7 @@ class TableUpgradeTests {
             await().pollInterval(Duration.ofMillis(1)).until(() -> written.get() > 10);
 
             if (way.equals("script")) {
-                new JdbcTemplate(database).execute(script.replace("coordination_fence", table));
+                runOnH2(script.replace("coordination_fence", table), database);
             } else {
                 initialize(database, table, addColumn);
             }
@@ -149,6 +149,16 @@ class TableUpgradeTests {
                     .isEqualTo(written.get());
             assertThat(new JdbcTemplate(database).update("update " + table + " set note = 'writable'"))
                     .isEqualTo(written.get());
+        }
+    }
+
+    /** H2 can fail to list a session that is committing. The script then stops, and the manual says to run it again. */
+    private static void runOnH2(String script, DataSource database) {
+        try {
+            new JdbcTemplate(database).execute(script);
+        } catch (DataAccessException stopped) {
+            assertThat(stopped).hasRootCauseInstanceOf(NullPointerException.class);
+            new JdbcTemplate(database).execute(script);
         }
     }
 
