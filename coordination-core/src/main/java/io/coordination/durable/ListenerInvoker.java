@@ -170,7 +170,7 @@ final class ListenerInvoker<T> {
     /** Returns a call for a store to run in its transaction. The listener may be paused while the store begins that. */
     HandlerInvocation toInvocation(LogEntry entry, Inbox.Handling call) {
         return new HandlerInvocation(
-                subscriber.handler(), () -> progress.requireNotPaused(name.name()), () -> tenantOf(entry), call);
+                subscriber.handler(), () -> progress.requireStillNotPaused(name.name()), () -> tenantOf(entry), call);
     }
 
     /** Any header may select the tenant, except for the ids of the trace. */

@@ -76,4 +76,13 @@ final class RecentProgress {
             throw new NotBegunException("The listener is paused.", null);
         }
     }
+
+    /** Sends no query, because the caller's transaction may hold the last connection of the pool. */
+    void requireStillNotPaused(String listener) {
+        if (findRecent()
+                .filter(recent -> recent.findPauseCursor(listener).isEmpty())
+                .isEmpty()) {
+            throw new NotBegunException("The listener may have been paused while its transaction began.", null);
+        }
+    }
 }

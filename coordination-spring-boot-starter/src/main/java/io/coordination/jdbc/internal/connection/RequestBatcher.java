@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.connection;
 
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,16 @@ public final class RequestBatcher<T, R extends @Nullable Object> {
 
     /** Waits uninterruptibly for the result, preserving the thread's interrupt status. */
     public R send(T item) {
+        return await(submit(item));
+    }
+
+    /** Like {@link #send}, but returns null after the given time. The request is still sent. */
+    @Nullable
+    R trySend(T item, Duration maxWait) {
+        return await(submit(item).completeOnTimeout(null, maxWait.toNanos(), TimeUnit.NANOSECONDS));
+    }
+
+    private CompletableFuture<R> submit(T item) {
         Request<T, R> request = new Request<>(item, new CompletableFuture<>());
         boolean shouldStart;
         synchronized (pendingRequests) {
@@ -45,8 +57,12 @@ public final class RequestBatcher<T, R extends @Nullable Object> {
         if (shouldStart) {
             startSending();
         }
+        return request.result();
+    }
+
+    private R await(CompletableFuture<R> result) {
         try {
-            return request.result().join();
+            return result.join();
         } catch (CompletionException wrapper) {
             throw wrapper.getCause() instanceof RuntimeException failure ? failure : wrapper;
         }

@@ -7,6 +7,7 @@ import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Origin;
 import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.connection.PendingLookupException;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
@@ -105,9 +106,13 @@ public final class JdbcFenceStore implements FenceStore {
         raises = new RequestBatcher<>(Workers.onDemand("coordination-fences"), BATCH_SIZE, this::raiseAll);
     }
 
-    private Setup setup() {
+    private Setup setup(Supplier<@Nullable Setup> read) {
         try {
-            return setup.get();
+            Setup found = read.get();
+            if (found == null) {
+                throw new PendingLookupException(table.name(), setup);
+            }
+            return found;
         } catch (DataAccessException failure) {
             throw tables.translateFailure(failure, "A fenced lock needs the table of the fencing guard, but ");
         }
@@ -153,7 +158,7 @@ public final class JdbcFenceStore implements FenceStore {
     @Override
     public boolean prepare() {
         try {
-            return home == null || setup().rows() != null || home.isRouted();
+            return home == null || setup(setup::get).rows() != null || home.isRouted();
         } catch (DataAccessException unavailable) {
             log.debug("The database of fenced locks does not respond yet", unavailable);
             return true;
@@ -224,15 +229,19 @@ public final class JdbcFenceStore implements FenceStore {
         if (mayHaveMoved(known)) {
             setup.forget();
         }
-        if (setup.getIfKnown() == null) {
-            // Callers that wait for this lock may hold all connections of the pool
-            known.statements()
-                    .runInside(jdbc -> jdbc.execute((Connection borrowed) -> {
-                        known.connections().verifyAgainst(borrowed);
-                        return borrowed;
-                    }));
+        Setup current = setup.getIfKnown();
+        if (current != null) {
+            return current.rows();
         }
-        return setup().rows();
+        // Callers that wait for this lock may hold all connections of the pool
+        known.statements()
+                .runInside(jdbc -> jdbc.execute((Connection borrowed) -> {
+                    known.connections().verifyAgainst(borrowed);
+                    return borrowed;
+                }));
+        // A data source of an unknown kind cannot be bypassed
+        return setup(known.outside().origin().isKnown() ? setup::get : () -> setup.tryGetUnless(any -> false))
+                .rows();
     }
 
     private @Nullable FenceRows knownRows() {

@@ -4,11 +4,11 @@ import io.coordination.jdbc.internal.connection.CachedRead;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Destination;
 import io.coordination.jdbc.internal.connection.Origin;
+import io.coordination.jdbc.internal.connection.PendingLookupException;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import java.sql.Connection;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.TransientDataAccessResourceException;
 
 /**
  * The database and the schema in which the starter's own threads find the tables of a feature. A caller's connection
@@ -42,8 +41,6 @@ public final class TableLocation {
 
     /** A connection that was rejected may have got its privileges since. */
     private static final long RECHECK_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    private static final Duration MAX_WAIT_FOR_POOL = Duration.ofSeconds(2);
 
     private final Database database;
     private final String table;
@@ -108,7 +105,7 @@ public final class TableLocation {
      */
     public Optional<String> findPrefix(Session caller) {
         // On the same server, a connection of a new pool still reaches the former tables, which nobody reads
-        Place known = place.getUnless(former -> database.isReplaced(former.origin()), MAX_WAIT_FOR_POOL);
+        Place known = place.tryGetUnless(former -> database.isReplaced(former.origin()));
         if (known == null) {
             return Optional.of(requireFormerDestination(caller).schemaPrefix());
         }
@@ -122,9 +119,7 @@ public final class TableLocation {
     private Place requireFormerDestination(Session caller) {
         Place former = place.get();
         if (!former.destination().equals(caller.destination())) {
-            throw new TransientDataAccessResourceException(
-                    "The connection pool was replaced, and has had no free connection yet with which to find the table "
-                            + table + ". Try again.");
+            throw new PendingLookupException(table, place);
         }
         return former;
     }
@@ -141,7 +136,8 @@ public final class TableLocation {
         boolean isReached = reaches(caller, known);
         if (!isReached) {
             // The second look reports a missing table, and notices a restarted server
-            known = place.refresh();
+            boolean isOfAnotherPool = known.origin().isKnown() && known.urlHash() != caller.urlHash();
+            known = isOfAnotherPool ? place.refresh() : Objects.requireNonNullElse(lookAgain(), known);
             isReached = reaches(caller, known);
         }
         Check check = new Check(known, isReached, System.nanoTime());
@@ -152,12 +148,20 @@ public final class TableLocation {
     /** Behind a data source of an unknown kind, only a new connection that leads elsewhere shows a switch. */
     private Place lookForSwitch(Session caller, Place cached) {
         if (cached.urlHash() != caller.urlHash()) {
-            return place.refresh();
+            Place present = lookAgain();
+            if (present == null) {
+                throw new PendingLookupException(table, place);
+            }
+            return present;
         }
         // Another schema under the same URL is usually that of a tenant, who may hold the last connection of the pool
         return cached.destination().equals(caller.destination())
                 ? cached
-                : Objects.requireNonNullElse(place.getUnless(former -> true, MAX_WAIT_FOR_POOL), cached);
+                : Objects.requireNonNullElse(lookAgain(), cached);
+    }
+
+    private @Nullable Place lookAgain() {
+        return place.tryGetUnless(former -> true);
     }
 
     private boolean reaches(Session caller, Place own) {

@@ -170,7 +170,7 @@ class ReplacedPoolTests {
                 }
                 assertThatExceptionOfType(TransientDataAccessResourceException.class)
                         .isThrownBy(() -> prefixOn(caller, location))
-                        .withMessageContainingAll("pool was replaced", "table log", "Try again");
+                        .withMessageContainingAll("pool may have been replaced", "table log", "Try again");
             }
             await().atMost(TIMEOUT)
                     .ignoreException(TransientDataAccessResourceException.class)
@@ -189,6 +189,25 @@ class ReplacedPoolTests {
 
         await().atMost(TIMEOUT).until(() -> prefixOn(unknown, location).contains("GREEN"));
         assertThat(output.getAll()).containsOnlyOnce("The table log is in another database or schema");
+    }
+
+    @Test
+    void callerWithTheLastConnectionOfAHiddenPoolIsRefusedUnlessItsWorkCanBeRepeated() throws SQLException {
+        DataSource unknown = new UnknownDataSource(() -> swappable);
+        TableLocation refusing = locate(unknown);
+        TableLocation repeating = locate(unknown);
+        HikariDataSource green = pool("GREEN");
+        green.setJdbcUrl(url.replace("mem:", "mem:other"));
+        new JdbcTemplate(new DriverManagerDataSource(green.getJdbcUrl()))
+                .execute("create schema green; create table green.log (id varchar(9))");
+        current.swap(green);
+
+        assertThatExceptionOfType(TransientDataAccessResourceException.class)
+                .isThrownBy(() -> prefixOn(unknown, refusing))
+                .withMessageContainingAll("table log", "Try again");
+        String prefix = new CallersTransaction(unknown, Database.Explainer.NONE)
+                .runOutside(session -> repeating.requirePrefix(session, ""));
+        assertThat(prefix).contains("GREEN");
     }
 
     @Test

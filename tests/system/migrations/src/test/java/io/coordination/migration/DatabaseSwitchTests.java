@@ -1,5 +1,9 @@
 package io.coordination.migration;
 
+import io.coordination.jdbc.internal.connection.PendingLookupException;
+import io.coordination.annotation.WithLock;
+
+import org.springframework.transaction.annotation.Transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -50,6 +54,15 @@ class DatabaseSwitchTests {
         @CausalListener(topic = "sales", name = "screens")
         public void show(String seat) {
             shown.add(seat);
+        }
+    }
+
+    static class Cashier {
+
+        @WithLock(name = "till")
+        @Transactional
+        public boolean count() {
+            return true;
         }
     }
 
@@ -148,6 +161,36 @@ class DatabaseSwitchTests {
 
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> context.getBean(Screens.class).shown.contains("green"));
+        }
+    }
+
+    @Test
+    void switchBehindAWrapperIsFollowedWithOneConnection() {
+        Database blue = createTables(Server.MARIADB);
+        try (HikariDataSource greenPool = pool(createTables(Server.MARIADB).url());
+                ConfigurableApplicationContext context = Shop.start(
+                        blue,
+                        List.of(Shop.class, SwappablePool.class, Screens.class, Cashier.class),
+"hide-pool=true",
+"coordination.defaults=v2")) {
+Shop.useEveryFeature(context);
+assertThat(context.getBean(Cashier.class).count()).isTrue();
+            greenPool.setMaximumPoolSize(1);
+            // A request that waits for itself never gets an answer
+            greenPool.setConnectionTimeout(0);
+            ((HikariDataSource) context.getBean(HotSwappableTargetSource.class).swap(greenPool)).close();
+
+            sellAndAwait(context, "green", 1);
+            List<Long> writesInBlue = countWrites(blue);
+
+            context.getBean(Shop.class).usedFeatures().clear();
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreException(PendingLookupException.class)
+                    .until(context.getBean(Cashier.class)::count);
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreException(PendingLookupException.class)
+                    .untilAsserted(() -> Shop.useEveryFeature(context));
+            assertThat(countWrites(blue)).isEqualTo(writesInBlue);
         }
     }
 

@@ -1,0 +1,22 @@
+package io.coordination.jdbc.internal.connection;
+
+import org.springframework.dao.TransientDataAccessResourceException;
+
+/** Refuses a caller in order to free its connection, which the lookup of a table may be waiting for. */
+public final class PendingLookupException extends TransientDataAccessResourceException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient CachedRead<?> lookup;
+
+    public PendingLookupException(String table, CachedRead<?> lookup) {
+        super("The connection pool may have been replaced, and has had no free connection yet with which to find the"
+                + " table " + table + ". Try again.");
+        this.lookup = lookup;
+    }
+
+    /** Waits for the lookup, after the caller has returned its connection. */
+    void awaitLookup() {
+        lookup.refresh();
+    }
+}
