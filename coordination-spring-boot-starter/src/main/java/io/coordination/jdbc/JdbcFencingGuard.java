@@ -4,11 +4,9 @@ import io.coordination.Internal;
 import io.coordination.jdbc.internal.fence.FenceRows;
 import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.jdbc.internal.fence.HighWaterMarks;
-import io.coordination.jdbc.internal.fence.JdbcFenceStore;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.transaction.FenceStore;
 import io.coordination.lock.Fence;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
@@ -50,7 +48,7 @@ public final class JdbcFencingGuard implements Fence {
     /** One token table per data source. */
     private final List<HighWaterMarks> tokenTables;
 
-    private final FenceWaits waits = new FenceWaits();
+    private final FenceWaits waits;
 
     /** Creates a guard that uses the default table, {@value FenceTable#DEFAULT_NAME}. */
     public JdbcFencingGuard(DataSource dataSource) {
@@ -70,6 +68,17 @@ public final class JdbcFencingGuard implements Fence {
      *     of them, the first is used
      */
     public JdbcFencingGuard(Collection<DataSource> dataSources, FenceTable table) {
+        this(dataSources, table, new FenceWaits());
+    }
+
+    /**
+     * Creates a guard that reports its long waits to the given object.
+     *
+     * @hidden
+     */
+    @Internal
+    public JdbcFencingGuard(Collection<DataSource> dataSources, FenceTable table, FenceWaits waits) {
+        this.waits = waits;
         HighWaterMarks.Layout layout = new HighWaterMarks.Layout(
                 new TableSet(Feature.FENCE, table.name()),
                 table.application(),
@@ -129,17 +138,6 @@ public final class JdbcFencingGuard implements Fence {
         if (missingTableErrors.size() == tokenTables.size()) {
             throw missingTableErrors.get(0);
         }
-    }
-
-    /**
-     * {@return the store that fences transactions for locks with {@code fenced = true}, in the table of the guard}
-     *
-     * @param dataSource the application's data source, or null if it has several
-     * @hidden
-     */
-    @Internal
-    public static FenceStore createFenceStore(@Nullable DataSource dataSource, FenceTable table) {
-        return new JdbcFenceStore(dataSource, table);
     }
 
     private static String errorPrefix(Resource resource) {

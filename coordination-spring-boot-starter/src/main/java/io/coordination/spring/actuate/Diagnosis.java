@@ -3,6 +3,7 @@ package io.coordination.spring.actuate;
 import io.coordination.Internal;
 import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.peer.PeerState;
@@ -33,6 +34,7 @@ public record Diagnosis(
         @Nullable MessagesView messages,
         @Nullable InstanceCoordinator coordinator,
         @Nullable PermitLimits permits,
+        @Nullable FenceWaits fenceWaits,
         Duration leaderTimeout,
         Supplier<List<Finding>> workProblems) {
 
@@ -47,7 +49,7 @@ public record Diagnosis(
             @Nullable InstanceCoordinator coordinator,
             @Nullable PermitLimits permits,
             Duration leaderTimeout) {
-        this(node, locks, store, peers, operations, messages, coordinator, permits, leaderTimeout, List::of);
+        this(node, locks, store, peers, operations, messages, coordinator, permits, null, leaderTimeout, List::of);
     }
 
     private static final String STORE_ID_PREFIX = "store ";
@@ -94,12 +96,24 @@ public record Diagnosis(
                 beans.getBeanProvider(MessagesView.class).getIfAvailable(),
                 beans.getBeanProvider(InstanceCoordinator.class).getIfUnique(),
                 beans.getBeanProvider(PermitLimits.class).getIfUnique(),
-                leaderTimeout);
+                beans.getBeanProvider(FenceWaits.class).getIfUnique(),
+                leaderTimeout,
+                List::of);
     }
 
     public Diagnosis withWorkProblems(Supplier<List<Finding>> value) {
         return new Diagnosis(
-                node, locks, store, peers, operations, messages, coordinator, permits, leaderTimeout, value);
+                node,
+                locks,
+                store,
+                peers,
+                operations,
+                messages,
+                coordinator,
+                permits,
+                fenceWaits,
+                leaderTimeout,
+                value);
     }
 
     /** {@return the id of the finding that another instance is unreachable} */
@@ -122,6 +136,7 @@ public record Diagnosis(
                         unavailableStore(),
                         votingProblems(),
                         leasesAtRisk(totals.atRisk()),
+                        blockedFences(),
                         blockedOperations(),
                         discoveryProblems(),
                         permitMismatches(),
@@ -178,6 +193,16 @@ public record Diagnosis(
                         Status.UP,
                         node.id() + " failed to renew " + count + (count == 1 ? " lease." : " leases."),
                         "Check the store and the network. A lease is lost if no renewal succeeds before it expires."));
+    }
+
+    private Stream<Finding> blockedFences() {
+        return Stream.ofNullable(fenceWaits)
+                .flatMap(waits -> waits.blockedLocks().stream())
+                .map(lock -> new Finding(
+                        "fence " + node.id() + " " + lock,
+                        Status.UP,
+                        "The fencing check of " + lock + " on " + node.id() + " is waiting for the database.",
+                        FenceWaits.ADVICE));
     }
 
     private Stream<Finding> blockedOperations() {

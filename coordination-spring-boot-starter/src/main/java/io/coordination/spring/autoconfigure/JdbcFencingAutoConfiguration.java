@@ -2,6 +2,8 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.jdbc.internal.fence.FenceWaits;
+import io.coordination.jdbc.internal.fence.JdbcFenceStore;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
@@ -53,12 +55,17 @@ public final class JdbcFencingAutoConfiguration {
     }
 
     @Bean
+    FenceWaits coordinationFenceWaits() {
+        return new FenceWaits();
+    }
+
+    @Bean
     @Conditional(SingleDataSourceCondition.class)
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization
-    JdbcFencingGuard coordinationJdbcFencingGuard(DataSources databases) {
+    JdbcFencingGuard coordinationJdbcFencingGuard(DataSources databases, FenceWaits waits) {
         FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
-        return new JdbcFencingGuard(databases.forTransactions(Feature.FENCE), table);
+        return new JdbcFencingGuard(databases.forTransactions(Feature.FENCE), table, waits);
     }
 
     /** Lazy, so that an application without fenced locks has neither its connection nor its timer. */
@@ -68,14 +75,13 @@ public final class JdbcFencingAutoConfiguration {
             DataSources databases,
             ObjectProvider<DataSource> dataSource,
             ObjectProvider<JdbcFencingGuard> guard,
+            FenceWaits waits,
             LocalInstance instance) {
         // The guard waits for the initialization of its table
         guard.forEach(initialized -> {});
         FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
         return new FenceSweeper(
-                JdbcFencingGuard.createFenceStore(dataSource.getIfUnique(), table),
-                instance.time(),
-                instance.scheduler());
+                new JdbcFenceStore(dataSource.getIfUnique(), table, waits), instance.time(), instance.scheduler());
     }
 
     @Bean

@@ -6,6 +6,7 @@ import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.PeerChannel;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.ThreadedLeaseStore;
@@ -51,6 +52,14 @@ public final class MetersBinding implements SmartInitializingSingleton {
         beans.getBean(LockMeters.class).bindTo(registry);
         ifUnique(ThreadedLeaseStore.class, bean -> StoreMeters.bind(bean, registry));
         ifUnique(RedisWakeUps.class, bean -> StoreMeters.bind(bean, registry));
+        ifUnique(
+                FenceWaits.class,
+                bean -> new Meters(registry, "coordination.fence.")
+                        .counter(
+                                "blocked",
+                                "Fencing checks that have waited long for another transaction",
+                                bean,
+                                FenceWaits::blockedCount));
         PeerLeaseStore store = beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
         beans.getBeanProvider(PeerChannel.class).ifAvailable(channel -> {
             new PeerMeters(channel, store, listedNodeIds).bindTo(registry);

@@ -7,12 +7,15 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
+import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
+import io.coordination.spring.actuate.LockTotals;
 import io.coordination.spring.internal.fencing.FenceSweeper;
 import io.coordination.spring.transaction.Shop.Access;
 import java.sql.Connection;
@@ -219,13 +222,14 @@ class FencingRulesTests {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void waitForAnAbandonedTransactionIsLogged(CapturedOutput output) throws SQLException {
+    void waitForAnAbandonedTransactionIsReported(CapturedOutput output) throws SQLException {
         long id = shop.createAccount();
         Runnable fenced = () -> deposit(shop, id);
         Runnable guarded = () -> shop.inTransaction(
                 () -> shop.bean(JdbcFencingGuard.class).check(Resource.named("guarded"), new FencingToken(7)));
         fenced.run();
         guarded.run();
+        long blockedBefore = shop.bean(FenceWaits.class).blockedCount();
         CompletableFuture<Void> calls;
 
         try (Connection abandoned = database.getConnection();
@@ -236,13 +240,23 @@ class FencingRulesTests {
             calls = CompletableFuture.allOf(
                     CompletableFuture.runAsync(fenced, newThread), CompletableFuture.runAsync(guarded, newThread));
 
-            Shop.await(() -> output.getAll().contains("fencing check of \"account\"")
-                    && output.getAll().contains("fencing check of \"guarded\""));
+            Shop.await(() -> output.getAll().contains("fencing check of \"")
+                    && problems().size() == 2);
+            assertThat(problems()).anyMatch(problem -> problem.startsWith("The fencing check of account on"));
             abandoned.rollback();
         }
 
         calls.join();
         assertThat(shop.committedBalance(id)).isEqualTo(2);
+        Shop.await(() -> problems().isEmpty());
+        assertThat(shop.bean(FenceWaits.class).blockedCount()).isEqualTo(blockedBefore + 2);
+    }
+
+    private List<String> problems() {
+        Diagnosis diagnosis = Diagnosis.of(shop.beans(), Duration.ofSeconds(5));
+        return diagnosis.findings(LockTotals.of(List.of())).stream()
+                .map(Diagnosis.Finding::sentence)
+                .toList();
     }
 
     @Test

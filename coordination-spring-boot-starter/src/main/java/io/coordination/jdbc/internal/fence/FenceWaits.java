@@ -3,7 +3,10 @@ package io.coordination.jdbc.internal.fence;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -11,31 +14,54 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Warns while a transaction waits long to be fenced. The database keeps the locks of an instance that is paused or cut
+ * Reports transactions that wait long to be fenced. The database keeps the locks of an instance that is paused or cut
  * off until it ends that session, and the statement of the next holder would otherwise wait without a trace.
  */
 public final class FenceWaits {
+
+    public static final String ADVICE = "An earlier holder may have left a transaction open, because its instance is"
+            + " paused or cut off. To shorten such waits, set the database's timeout for idle transactions; see the"
+            + " production checklist.";
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
     private static final Duration WARN_AFTER = Duration.ofSeconds(3);
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
     private final AtomicLong nextWarningAt = new AtomicLong(System.nanoTime());
+    private final AtomicLong blockedCount = new AtomicLong();
+
+    /** The lock name of each call that has waited long, and is still waiting. */
+    private final Map<CompletableFuture<?>, String> blocked = new ConcurrentHashMap<>();
 
     /** Runs statements that wait for other transactions on the resource. */
     public <T extends @Nullable Object> T watch(Resource resource, Supplier<T> statements) {
         CompletableFuture<Boolean> returned = new CompletableFuture<>();
-        Object unused = returned.completeOnTimeout(false, WARN_AFTER.toMillis(), TimeUnit.MILLISECONDS)
+        CompletableFuture<Void> reported = returned.completeOnTimeout(
+                        false, WARN_AFTER.toMillis(), TimeUnit.MILLISECONDS)
                 .thenAccept(isInTime -> {
                     if (!isInTime) {
+                        blocked.put(returned, resource.name());
+                        blockedCount.incrementAndGet();
                         warn(resource);
                     }
                 });
         try {
             return statements.get();
         } finally {
-            returned.complete(true);
+            if (!returned.complete(true)) {
+                Object unused = reported.whenComplete((done, failure) -> blocked.remove(returned));
+            }
         }
+    }
+
+    /** Returns how many checks have waited long since the start. */
+    public long blockedCount() {
+        return blockedCount.get();
+    }
+
+    /** Returns the sorted names of the locks whose checks are waiting long now. */
+    public List<String> blockedLocks() {
+        return blocked.values().stream().distinct().sorted().toList();
     }
 
     private void warn(Resource resource) {
@@ -43,11 +69,10 @@ public final class FenceWaits {
         long next = nextWarningAt.get();
         if (now - next >= 0 && nextWarningAt.compareAndSet(next, now + WARNING_INTERVAL.toNanos())) {
             log.warn(
-                    "The fencing check of {} has waited {} s for the database. An earlier holder may have left a"
-                            + " transaction open, because its instance is paused or cut off. To shorten such waits, set"
-                            + " the database's timeout for idle transactions; see the production checklist.",
+                    "The fencing check of {} has waited {} s for the database. {}",
                     resource,
-                    WARN_AFTER.toSeconds());
+                    WARN_AFTER.toSeconds(),
+                    ADVICE);
         }
     }
 }

@@ -77,13 +77,14 @@ public final class JdbcFenceStore implements FenceStore {
     private final CachedRead<Setup> setup = new CachedRead<>(this::readSetup);
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private final FenceWaits waits = new FenceWaits();
+    private final FenceWaits waits;
 
     /** By physical connection, because tenants may share a URL but not their privileges. */
     private final Map<Connection, Boolean> reachesTable = Collections.synchronizedMap(new WeakHashMap<>());
 
-    public JdbcFenceStore(@Nullable DataSource dataSource, FenceTable table) {
+    public JdbcFenceStore(@Nullable DataSource dataSource, FenceTable table, FenceWaits waits) {
         this.table = table;
+        this.waits = waits;
         this.tables = new TableSet(Feature.FENCE, table.name());
 
         DataSource target = KnownDataSources.defaultTarget(dataSource);

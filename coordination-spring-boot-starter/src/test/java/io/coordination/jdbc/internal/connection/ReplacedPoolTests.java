@@ -173,7 +173,7 @@ class ReplacedPoolTests {
                         .withMessageContainingAll("pool may have been replaced", "table log", "Try again");
             }
             await().atMost(TIMEOUT)
-                    .ignoreException(TransientDataAccessResourceException.class)
+                    .ignoreException(PendingLookupException.class)
                     .until(() -> prefixOn(swappable, location).contains("GREEN"));
         }
     }
