@@ -69,7 +69,7 @@ public final class CachedRead<T> {
         return remaining.isNegative() ? null : reads.trySend(isOutdated, remaining);
     }
 
-    /** Reads again, so the caller must hold no connection. If that fails, the former value stays. */
+    /** Reads again, so the caller must hold no connection of that pool. If that fails, the former value stays. */
     public T refresh() {
         return reads.send(current -> true);
     }

@@ -1,16 +1,14 @@
 package io.coordination.migration;
 
-import io.coordination.jdbc.internal.connection.PendingLookupException;
-import io.coordination.annotation.WithLock;
-
-import org.springframework.transaction.annotation.Transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.CausalListener;
+import io.coordination.annotation.WithLock;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.jdbc.UnknownDataSource;
+import io.coordination.jdbc.internal.connection.PendingLookupException;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import java.time.Duration;
@@ -28,6 +26,7 @@ import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Verifies that all features go on when a running application gets another database, or its database loses commits. */
@@ -171,10 +170,10 @@ class DatabaseSwitchTests {
                 ConfigurableApplicationContext context = Shop.start(
                         blue,
                         List.of(Shop.class, SwappablePool.class, Screens.class, Cashier.class),
-"hide-pool=true",
-"coordination.defaults=v2")) {
-Shop.useEveryFeature(context);
-assertThat(context.getBean(Cashier.class).count()).isTrue();
+                        "hide-pool=true",
+                        "coordination.defaults=v2")) {
+            Shop.useEveryFeature(context);
+            assertThat(context.getBean(Cashier.class).count()).isTrue();
             greenPool.setMaximumPoolSize(1);
             // A request that waits for itself never gets an answer
             greenPool.setConnectionTimeout(0);
