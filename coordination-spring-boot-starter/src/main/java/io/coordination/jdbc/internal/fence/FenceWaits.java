@@ -4,9 +4,9 @@ import io.coordination.lock.Resource;
 import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ public final class FenceWaits {
     private final AtomicLong blockedCount = new AtomicLong();
 
     /** The lock name of each call that has waited long, and is still waiting. */
-    private final Map<CompletableFuture<?>, String> blocked = new ConcurrentHashMap<>();
+    private final Queue<String> blocked = new ConcurrentLinkedQueue<>();
 
     /** Runs statements that wait for other transactions on the resource. */
     public <T extends @Nullable Object> T watch(Resource resource, Supplier<T> statements) {
@@ -40,7 +40,7 @@ public final class FenceWaits {
                         false, WARN_AFTER.toMillis(), TimeUnit.MILLISECONDS)
                 .thenAccept(isInTime -> {
                     if (!isInTime) {
-                        blocked.put(returned, resource.name());
+                        blocked.add(resource.name());
                         blockedCount.incrementAndGet();
                         warn(resource);
                     }
@@ -49,7 +49,7 @@ public final class FenceWaits {
             return statements.get();
         } finally {
             if (!returned.complete(true)) {
-                Object unused = reported.whenComplete((done, failure) -> blocked.remove(returned));
+                Object unused = reported.whenComplete((done, failure) -> blocked.remove(resource.name()));
             }
         }
     }
@@ -61,7 +61,7 @@ public final class FenceWaits {
 
     /** Returns the sorted names of the locks whose checks are waiting long now. */
     public List<String> blockedLocks() {
-        return blocked.values().stream().distinct().sorted().toList();
+        return blocked.stream().distinct().sorted().toList();
     }
 
     private void warn(Resource resource) {
