@@ -81,7 +81,7 @@ final class Project {
     Program startShell(String script) throws IOException {
         var builder = new ProcessBuilder("bash", "-c", withFreePorts(script));
         // Suppress curl's progress meter, which a reader would not see on a terminal
-        Files.writeString(folder.resolve(".curlrc"), "silent\nshow-error\nnoproxy = localhost\n");
+        Files.writeString(folder.resolve(".curlrc"), "no-progress-meter\nnoproxy = localhost\n");
         builder.environment().put("CURL_HOME", folder.toString());
         return new Program("shell", builder.directory(folder.toFile()));
     }
