@@ -176,8 +176,7 @@ final class AbandonedMessages {
         PendingMessage message = new PendingMessage(
                         row.topic(), row.payload(), PublishOptions.defaults().withHeaders(row.headers()))
                 .withRow(row);
-        messages.queue.reserve(message);
-        messages.queue.add(message);
+        messages.queue.add(messages.queue.capacity.reserve(message));
         return message.stage();
     }
 }

@@ -15,6 +15,7 @@ import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.channel.Body;
 import io.coordination.time.Alarm;
 import io.coordination.work.internal.Headers;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -130,6 +131,23 @@ final class Broadcast {
             onAwaitedProcessRemoved(now);
         }
         return shouldEvict;
+    }
+
+    /** Returns the other processes that a message would reach, or null while some of them may be unknown. */
+    @Nullable
+    List<ProcessId> findReceivers() {
+        if (!joinProtocol.isJoined() || !awaitedNodes.isEmpty()) {
+            return null;
+        }
+        List<ProcessId> receivers = new ArrayList<>();
+        for (SenderLog log : processes.logs.values()) {
+            RemoteProcess remote = processes.remotes.get(log.sender);
+            // A process without a link to this one may still get its messages through relays
+            if (remote == null ? log != processes.ownLog && !log.hasSentGoodbye : remote.linked || remote.isTracked()) {
+                receivers.add(log.sender);
+            }
+        }
+        return receivers;
     }
 
     boolean canPublishInHandler(int bytes) {

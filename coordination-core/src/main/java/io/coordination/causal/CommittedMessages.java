@@ -3,14 +3,12 @@ package io.coordination.causal;
 import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Workers;
-import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -41,18 +39,16 @@ final class CommittedMessages {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
 
-    /** The bytes reserved for each message in addition to its payload. */
-    private static final int OVERHEAD_BYTES = 256;
-
     private static final int BATCH_SIZE = 64;
     private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
+
+    final MessageCapacity capacity;
 
     private final CrossInstanceSynchronizer target;
     private final Listener listener;
     private final RefusalFactory refusalFactory;
     private final Executor workers = Workers.onDemand("coordination-commits");
-    private final int maxBytes;
-    private final Semaphore capacity;
+
     private final List<PendingMessage> waiting = new ArrayList<>();
 
     /** Completes when no messages are waiting. */
@@ -68,46 +64,7 @@ final class CommittedMessages {
         this.listener = listener;
         this.target = target;
         this.refusalFactory = refusalFactory;
-        this.maxBytes = (int) Math.min(maxBytes, Integer.MAX_VALUE);
-        this.capacity = new Semaphore(this.maxBytes);
-    }
-
-    /**
-     * Reserves capacity for a message. The caller must then call {@link #add}, {@link #onTransactionEnded} or
-     * {@link #releaseCapacity}. Handlers never wait, because other instances may be waiting for them.
-     */
-    void reserve(PendingMessage message) {
-        Duration timeout =
-                HandlerCall.isHandling() ? Duration.ZERO : message.options().waitAtMost();
-        InterruptedException interrupt = null;
-        try {
-            if (capacity.tryAcquire(reservedBytes(message), timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                return;
-            }
-        } catch (InterruptedException interrupted) {
-            InterruptibleThread.interruptAgain();
-            interrupt = interrupted;
-        }
-        throw refusalFactory.create(
-                message.topic(),
-                Reason.NO_ROOM,
-                "Messages of open transactions, and committed messages waiting for other instances,"
-                        + " have reached the limit of " + maxBytes
-                        + " bytes. Publish less in one transaction, see /actuator/coordination for the instances"
-                        + " that are behind, or raise coordination.messages.unhandled-bytes.",
-                interrupt);
-    }
-
-    void releaseCapacity(PendingMessage message) {
-        capacity.release(reservedBytes(message));
-    }
-
-    private int reservedBytes(PendingMessage message) {
-        return Math.min(
-                maxBytes,
-                message.payload().length()
-                        + Headers.of(message.options().headers()).bytes()
-                        + OVERHEAD_BYTES);
+        this.capacity = new MessageCapacity(refusalFactory, maxBytes);
     }
 
     /** Called when the message's transaction has ended. */
@@ -116,7 +73,7 @@ final class CommittedMessages {
         if (isCommitted) {
             add(message);
         } else {
-            releaseCapacity(message);
+            message.releaseCapacity().run();
             String reason = "Its transaction was not committed.";
             finish(message, null, refusalFactory.create(message.topic(), Reason.ROLLED_BACK, reason, null));
         }
@@ -167,7 +124,7 @@ final class CommittedMessages {
         List<PendingMessage> batch = nextBatch(0);
         while (!batch.isEmpty()) {
             listener.prepare(batch).forEach(this::publish);
-            batch.forEach(this::releaseCapacity);
+            batch.forEach(message -> message.releaseCapacity().run());
             // Remove the batch only now, so that messages published in the meantime queue behind it
             batch = nextBatch(batch.size());
         }
@@ -229,7 +186,7 @@ final class CommittedMessages {
     }
 
     /** Completes the stage of a message, on another thread if user code depends on it. */
-    private void finish(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {
+    void finish(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {
         CommitStage<MessageId> stage = message.stage();
         Runnable completion = failure == null ? () -> stage.complete(id) : () -> stage.completeExceptionally(failure);
         if (stage.getNumberOfDependents() == 0) {

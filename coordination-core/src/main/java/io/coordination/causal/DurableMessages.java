@@ -87,18 +87,6 @@ final class DurableMessages implements CommittedMessages.Listener {
         this.removal = createTask("The removal of handled durable messages", this::removeHandled);
     }
 
-    /** Writes a message in the caller's transaction. */
-    PendingMessage write(PendingMessage message) {
-        queue.reserve(message);
-        try {
-            return message.withRow(outbox.add(
-                    self, message.topic(), message.payload(), message.options().headers()));
-        } catch (RuntimeException | Error failure) {
-            queue.releaseCapacity(message);
-            throw failure;
-        }
-    }
-
     @Override
     public List<PendingMessage> prepare(List<PendingMessage> committed) {
         List<Row> rows = new ArrayList<>();

@@ -154,6 +154,12 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
                 now -> broadcast.processes.isSatisfied(Guarantee.HANDLED, broadcast.processes.ownLog.known()));
     }
 
+    /** Returns the other processes that a message would reach, or null while some of them may be unknown. */
+    @Nullable
+    List<ProcessId> findReceivers() {
+        return stepper.take(now -> isStarted ? broadcast.findReceivers() : null);
+    }
+
     // ---- lifecycle
 
     @Override

@@ -10,27 +10,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stage the stage returned to the caller
  * @param row the message in the outbox, or null if it is not durable
+ * @param releaseCapacity frees the {@link MessageCapacity} that the message occupies
  */
 record PendingMessage(
         String topic,
         Body payload,
         PublishOptions options,
         CommitStage<MessageId> stage,
-        @Nullable Row row) {
+        @Nullable Row row,
+        Runnable releaseCapacity) {
 
     PendingMessage(String topic, Body payload, PublishOptions options) {
-        this(topic, payload, options, new CommitStage<>(), null);
+        this(topic, payload, options, new CommitStage<>(), null, () -> {});
     }
 
     PendingMessage withRow(Row value) {
-        return new PendingMessage(topic, payload, options, stage, value);
+        return new PendingMessage(topic, payload, options, stage, value, releaseCapacity);
+    }
+
+    PendingMessage withReleaseCapacity(Runnable value) {
+        return new PendingMessage(topic, payload, options, stage, row, value);
     }
 
     /** Returns a copy with the id that the message has in the outbox. */
     PendingMessage withId(MessageId id) {
         Row current = Objects.requireNonNull(row);
         Row claimed = new Row(current.key(), current.owner(), id, topic, payload, current.headers());
-        return new PendingMessage(topic, Envelope.durable(id, payload), options, stage, claimed);
+        return new PendingMessage(topic, Envelope.durable(id, payload), options, stage, claimed, releaseCapacity);
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     private final PayloadSerializer payloadSerializer;
     private final CommittedMessages committedMessages;
     private final @Nullable DurableMessages durableMessages;
+    private final @Nullable DurablePublisher durablePublisher;
     private final @Nullable AbandonedMessages abandonedMessages;
     private final Duration shutdownTimeout;
     private final Executor workers = Workers.onDemand("coordination-end");
@@ -60,10 +62,13 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
                     outbox,
                     builder.timeSource,
                     scheduler);
+            durablePublisher =
+                    new DurablePublisher(durableMessages, target, transactions, refusalFactory, maxUnhandledBytes);
             abandonedMessages =
                     new AbandonedMessages(durableMessages, Objects.requireNonNull(builder.lockManager, "locks"));
         } else {
             durableMessages = null;
+            durablePublisher = null;
             abandonedMessages = null;
         }
         shutdownTimeout = builder.shutdownTimeout;
@@ -87,42 +92,34 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private CompletionStage<MessageId> publishAfterCommit(String topic, Body payload, PublishOptions options) {
-        PendingMessage message = new PendingMessage(topic, payload, options);
-        Runnable unregister =
-                transactions.afterCompletion(isCommitted -> committedMessages.onTransactionEnded(message, isCommitted));
+
+        AtomicReference<PendingMessage> message = new AtomicReference<>(new PendingMessage(topic, payload, options));
+        Runnable unregister = transactions.afterCompletion(
+                isCommitted -> committedMessages.onTransactionEnded(message.get(), isCommitted));
         if (unregister != null) {
-            message.stage().bindToCurrentTransaction();
+            message.get().stage().bindToCurrentTransaction();
             try {
-                committedMessages.reserve(message);
+                message.set(committedMessages.capacity.reserve(message.get()));
             } catch (MessageRefusedException refused) {
                 unregister.run();
                 throw refused;
             }
         } else if (committedMessages.isEmpty()) {
-            return target.publish(message.topic(), message.payload(), message.options());
+            return target.publish(topic, payload, options);
         } else {
             // Queue behind any messages that the caller has committed earlier
-            committedMessages.reserve(message);
-            committedMessages.add(message);
+            committedMessages.add(committedMessages.capacity.reserve(message.get()));
         }
-        return message.stage();
+        return message.get().stage();
     }
 
     private CompletionStage<MessageId> publishDurably(String topic, Body payload, PublishOptions options) {
-        DurableMessages sender = Objects.requireNonNull(durableMessages);
+        DurablePublisher publisher = Objects.requireNonNull(durablePublisher);
         if (isStarted) {
             // The first durable topic may have become known only after the start
             Objects.requireNonNull(abandonedMessages).start();
         }
-        PendingMessage message = new PendingMessage(topic, payload, options);
-        PendingMessage written = sender.write(message);
-        if (transactions.afterCompletion(isCommitted -> sender.queue.onTransactionEnded(written, isCommitted))
-                != null) {
-            message.stage().bindToCurrentTransaction();
-        } else {
-            sender.queue.add(written);
-        }
-        return message.stage();
+        return publisher.publish(new PendingMessage(topic, payload, options));
     }
 
     @Override

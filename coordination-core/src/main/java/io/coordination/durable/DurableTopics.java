@@ -59,7 +59,7 @@ public final class DurableTopics {
             return broadcast;
         }
         keptDeadLetters.include(backlogs);
-        return new LogSynchronizer(broadcast, topics, outbox, backlogs);
+        return new LogSynchronizer(broadcast, topics, backlogs);
     }
 
     /**

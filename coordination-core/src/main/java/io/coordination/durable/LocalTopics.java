@@ -1,6 +1,8 @@
 package io.coordination.durable;
 
 import io.coordination.channel.Channel;
+import io.coordination.durable.Cursor.Kind;
+import io.coordination.durable.internal.WaiverExchange;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
@@ -34,6 +36,7 @@ final class LocalTopics {
 
     final DurableContext context;
     final LogLinks links;
+    final WaiverExchange waivers;
     final Confirmations confirmations;
     final Executor executor = Workers.onDemand("coordination-durable");
     final Map<String, DurableTopic> topicsByName = new ConcurrentSkipListMap<>();
@@ -58,6 +61,7 @@ final class LocalTopics {
     LocalTopics(Set<String> topics, DurableContext context, @Nullable Channel channel) {
         this.context = context;
         this.links = new LogLinks(channel);
+        this.waivers = new WaiverExchange(context.self(), channel, context.time(), context.scheduler());
         this.confirmations = new Confirmations(context, executor);
         this.heartbeatTask = new SerialTask(
                 "The heartbeat of durable topics", this::heartbeat, executor, context.time(), context.scheduler());
@@ -67,6 +71,7 @@ final class LocalTopics {
         if (mayHaveTables()) {
             links.registerReceiver(
                     topic -> Optional.ofNullable(topicsByName.get(topic)).ifPresent(DurableTopic::wake));
+            waivers.registerReceiver();
         }
     }
 
@@ -180,14 +185,19 @@ final class LocalTopics {
                         allListeners().map(listener -> listener.invoker().name).toList())
                 .forEach(topicProgress -> progressByTopic.put(topicProgress.topic(), topicProgress));
         progressByTopic.forEach((name, progress) -> Optional.ofNullable(topicsByName.get(name))
-                .ifPresent(topic -> topic.recentProgress.update(progress, requestedAt)));
+                .ifPresent(topic -> onProgress(topic, progress, requestedAt)));
         long evictionTimeoutMicros = evictionTimeoutMicros();
         topicsByName.values().forEach(topic -> topic.check(progressByTopic.get(topic.name), evictionTimeoutMicros));
         announce();
     }
 
-    /**
-     * After a database outage, all instances appear to have missed their heartbeats, so none is evicted until it has
+    private void onProgress(DurableTopic topic, TopicProgress progress, long requestedAt) {
+        topic.recentProgress.update(progress, requestedAt);
+        // The time of its creation distinguishes the log from those of other databases and applications
+        waivers.onLogKnown(topic.name, progress.cursor(Kind.HEAD).seenAt());
+    }
+
+    /** After a database outage, all instances appear to have missed their heartbeats, so none is evicted until it has
      * had time to reconnect.
      */
     private long evictionTimeoutMicros() {

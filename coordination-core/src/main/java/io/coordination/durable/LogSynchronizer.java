@@ -1,14 +1,12 @@
 package io.coordination.durable;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
-import io.coordination.causal.Guarantee;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.StateTransfer;
 import io.coordination.causal.Subscriber;
-import io.coordination.durable.TopicLog.AddedMessage;
 import io.coordination.runtime.InterruptibleThread;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -40,7 +38,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
 
     private final CrossInstanceSynchronizer broadcast;
     private final LocalTopics topics;
-    private final LoggedOutbox outbox;
+
     private final Backlogs backlogs;
 
     /** The subscribers that read the log, by name. */
@@ -50,30 +48,16 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    LogSynchronizer(CrossInstanceSynchronizer broadcast, LocalTopics topics, LoggedOutbox outbox, Backlogs backlogs) {
+    LogSynchronizer(CrossInstanceSynchronizer broadcast, LocalTopics topics, Backlogs backlogs) {
         this.broadcast = broadcast;
         this.topics = topics;
-        this.outbox = outbox;
+
         this.backlogs = backlogs;
     }
 
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        CompletionStage<MessageId> sent;
-        AddedMessage added;
-        try {
-            sent = broadcast.publish(topic, payload, options);
-        } finally {
-            added = outbox.takeAdded();
-        }
-        return added == null ? sent : withConfirmation(sent, added.row().key(), added.id(), topic, options);
-    }
-
-    private CompletionStage<MessageId> withConfirmation(
-            CompletionStage<MessageId> sent, String key, MessageId id, String topic, PublishOptions options) {
-        return options.guarantee() == Guarantee.HANDLED
-                ? sent.thenCompose(unused -> topics.confirmations.whenHandled(topic, key, id, options.confirmWithin()))
-                : sent.thenApply(unused -> id);
+        return broadcast.publish(topic, payload, options);
     }
 
     @Override
@@ -95,7 +79,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
                     "There is already a subscriber named \"" + name + "\". Choose a different name.");
         }
         if (!readsLog) {
-            return broadcast.subscribe(subscriber);
+            return topics.waivers.subscribe(broadcast, subscriber);
         }
         Runnable withdrawType = topics.context.messaging().declare(subscriber.topic(), subscriber.type());
         subscribers.put(name, subscriber);
@@ -224,6 +208,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         await(stopListeners(), HANDLER_SHUTDOWN_TIMEOUT);
         topics.allListeners().forEach(listener -> listener.invoker().interruptAll());
         CompletableFuture<@Nullable Void> departure = topics.leave();
+        topics.waivers.close();
         broadcast.close();
         await(departure, DATABASE_SHUTDOWN_TIMEOUT);
     }

@@ -3,29 +3,61 @@ package io.coordination.durable;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
+import io.coordination.causal.internal.MessageLog;
 import io.coordination.channel.Body;
 import io.coordination.durable.TopicLog.AddedMessage;
 import io.coordination.work.internal.Headers;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletionStage;
 
-/** An outbox that also writes its messages to the log, if the log tables exist. */
-final class LoggedOutbox implements Outbox {
+/** The outbox of an instance with durable topics, together with their log. */
+final class LoggedOutbox implements Outbox, MessageLog {
+
+    /** Precedes the key of a message that is broadcast although it has no row in the outbox. */
+    private static final String WITHOUT_ROW = "without row:";
 
     private final Outbox outbox;
     private final LocalTopics topics;
     private final TopicLog log;
 
-    /** The message that the calling thread has just published. */
-    private final ThreadLocal<AddedMessage> lastAdded = new ThreadLocal<>();
-
     LoggedOutbox(Outbox outbox, LocalTopics topics) {
         this.outbox = outbox;
         this.topics = topics;
         this.log = topics.context.store().log();
+    }
+
+    @Override
+    public boolean exists() {
+        return topics.hasTables();
+    }
+
+    @Override
+    public boolean isSufficient(String topic, List<ProcessId> receivers) {
+        return topics.waivers.isWaived(topic, receivers);
+    }
+
+    @Override
+    public Entry append(ProcessId owner, String topic, Body payload, Headers headers) {
+        AddedMessage added = log.append(owner, topic, payload, headers, () -> topics.onCommit(topic));
+        String key = added.row().key();
+        return new Entry(key, added.id(), new Row(WITHOUT_ROW + key, owner, null, topic, payload, headers));
+    }
+
+    @Override
+    public Entry appendWithOutboxRow(ProcessId owner, String topic, Body payload, Headers headers) {
+        AddedMessage added = log.add(owner, topic, payload, headers, () -> topics.onCommit(topic));
+        return new Entry(added.row().key(), added.id(), added.row());
+    }
+
+    @Override
+    public CompletionStage<MessageId> whenHandled(Entry entry, Duration timeout) {
+        return topics.confirmations.whenHandled(entry.row().topic(), entry.key(), entry.id(), timeout);
     }
 
     @Override
@@ -35,23 +67,10 @@ final class LoggedOutbox implements Outbox {
 
     @Override
     public Row add(ProcessId owner, String topic, Body payload, Map<String, String> headers) {
-        if (!topics.hasTables()) {
-            return outbox.add(owner, topic, payload, headers);
-        }
-        AddedMessage message = log.add(owner, topic, payload, Headers.of(headers), () -> topics.onCommit(topic));
-        lastAdded.set(message);
-        return message.row();
-    }
-
-    /**
-     * Returns and clears the message from the calling thread's last {@link #add}. Returns null if it was not written to
-     * the log.
-     */
-    @Nullable
-    AddedMessage takeAdded() {
-        AddedMessage message = lastAdded.get();
-        lastAdded.remove();
-        return message;
+        return exists()
+                ? appendWithOutboxRow(owner, topic, payload, Headers.of(headers))
+                        .row()
+                : outbox.add(owner, topic, payload, headers);
     }
 
     /**
@@ -61,7 +80,23 @@ final class LoggedOutbox implements Outbox {
     @Override
     public Set<String> claim(List<Row> messages, ProcessId owner, List<MessageId> ids) {
         topics.announce();
-        return outbox.claim(messages, owner, ids);
+        Set<String> claimed = new HashSet<>();
+        List<Row> stored = new ArrayList<>();
+        List<MessageId> storedIds = new ArrayList<>();
+        for (int i = 0; i < messages.size(); i++) {
+            if (hasRow(messages.get(i).key())) {
+                stored.add(messages.get(i));
+                storedIds.add(ids.get(i));
+            } else {
+                claimed.add(messages.get(i).key());
+            }
+        }
+        claimed.addAll(stored.isEmpty() ? Set.of() : outbox.claim(stored, owner, storedIds));
+        return claimed;
+    }
+
+    private static boolean hasRow(String key) {
+        return !key.startsWith(WITHOUT_ROW);
     }
 
     /** Called only for an owner that has terminated. */
@@ -75,7 +110,7 @@ final class LoggedOutbox implements Outbox {
 
     @Override
     public void remove(Collection<String> keys) {
-        outbox.remove(keys);
+        outbox.remove(keys.stream().filter(LoggedOutbox::hasRow).toList());
     }
 
     @Override

@@ -35,6 +35,11 @@ public interface TopicLog {
     /** Writes a message without headers. */
     AddedMessage add(ProcessId owner, String topic, Body payload, Runnable onCommit);
 
+    /** Like {@link #add}, but writes nothing to the outbox. The returned row only describes the message. */
+    default AddedMessage append(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
+        throw new UnsupportedOperationException(getClass().getName() + " must implement append.");
+    }
+
     /** @hidden */
     record AddedMessage(Outbox.Row row, MessageId id) {}
 

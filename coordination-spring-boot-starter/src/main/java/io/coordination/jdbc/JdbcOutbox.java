@@ -65,7 +65,7 @@ public final class JdbcOutbox implements Outbox {
         writer.translateErrors(() -> {
             writer.prepareInsert();
             return writer.transaction.run(jdbc -> {
-                Sql insert = writer.insertStatement(jdbc, row, writer.nextTimestamp());
+                Sql insert = writer.insertStatement(jdbc, row);
                 return jdbc.update(insert.text(), insert.values());
             });
         });

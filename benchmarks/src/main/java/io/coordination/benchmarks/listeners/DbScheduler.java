@@ -4,6 +4,7 @@ import com.github.kagkarlsson.scheduler.Scheduler;
 import com.github.kagkarlsson.scheduler.task.Task;
 import com.github.kagkarlsson.scheduler.task.TaskInstance;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
+import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,6 +26,15 @@ public final class DbScheduler<T> {
             create index on scheduled_tasks (last_heartbeat)
             """;
 
+    private static final String MARIADB_SCHEMA = """
+            create table scheduled_tasks (
+                task_name varchar(100) not null, task_instance varchar(100) not null, task_data blob,
+                execution_time timestamp(6) not null, picked boolean not null, picked_by varchar(50),
+                last_success timestamp(6) null, last_failure timestamp(6) null, consecutive_failures int,
+                last_heartbeat timestamp(6) null, version bigint not null,
+                primary key (task_name, task_instance), index (execution_time), index (last_heartbeat))
+            """;
+
     private final JdbcTemplate jdbc;
     private final Task<T> task;
     private final Scheduler scheduler;
@@ -42,7 +52,10 @@ public final class DbScheduler<T> {
             Class<T> type,
             Consumer<T> handler) {
         jdbc = new JdbcTemplate(dataSource);
-        jdbc.execute(SCHEMA);
+        boolean isMariaDb = "MariaDB"
+                .equals(jdbc.execute(
+                        (Connection connection) -> connection.getMetaData().getDatabaseProductName()));
+        jdbc.execute(isMariaDb ? MARIADB_SCHEMA : SCHEMA);
         // A one-time task would delete its row in a second transaction, with a second flush
         task = Tasks.custom("order", type)
                 .execute((instance, context) ->

@@ -11,14 +11,16 @@ import io.coordination.benchmarks.stores.Instance;
 import io.coordination.benchmarks.stores.Instances;
 import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.springframework.modulith.events.ApplicationModuleListener;
 
 /**
@@ -28,12 +30,11 @@ import org.springframework.modulith.events.ApplicationModuleListener;
 public final class ListenersSuite {
 
     private static final List<Store> DATABASES = List.of(Store.POSTGRESQL, Store.MARIADB);
-    private static final String MODULITH = "PostgreSQL, Spring Modulith";
-    private static final String DB_SCHEDULER = "PostgreSQL, db-scheduler";
 
     /** The number of orders per handler thread and per second of an iteration. */
     private static final int ORDERS_PER_THREAD_SECOND = 100;
 
+    private static final int WARM_UP_TRIALS = 5;
     private static final int SMALL_KEY_COUNT = 20;
 
     /** The number of iterations per round, shared by all rows of the latency table. */
@@ -62,20 +63,34 @@ public final class ListenersSuite {
             Setup setup = new Setup(servers, threads);
             describeSetup(setup);
             try (Instances instances = new Instances()) {
-                startShops(setup, instances);
-                for (Shop shop : shops.values()) {
-                    Shop.Rates unused = shop.publishAndHandle(Handler.READ_AND_INSERT, 2 * orders);
+                for (Store store : DATABASES) {
+                    for (Contender contender : Contender.values()) {
+                        shops.put(contender.labelOn(store), contender.start(setup, instances, store));
+                    }
                 }
-                verifyShops();
+                warmUp();
                 for (Handler handler : Handler.values()) {
                     measureBacklog(handler);
                 }
                 for (Handler handler : Handler.values()) {
-                    measurePublishing(handler);
+                    measurePublishing(handler, handler.label);
                 }
                 startPairs(setup, instances);
                 measureLatency();
             }
+            shops.clear();
+            try (Instances instances = new Instances()) {
+                for (Store store : DATABASES) {
+                    for (Contender contender : Contender.values()) {
+                        shops.put(contender.labelOn(store), contender.startWithJpa(setup, instances, store));
+                    }
+                }
+                warmUp();
+                measurePublishing(Handler.INSERT, "one JPA entity");
+                page.addParagraph(
+                        "The publisher and the handler each persist an entity, which Hibernate inserts during the commit.");
+            }
+
             if (backlog > 0) {
                 new LargeBacklog(setup, backlog).addTo(page, goals);
             }
@@ -108,25 +123,11 @@ public final class ListenersSuite {
                         + " calls the handler in a transaction. No message is stored."));
     }
 
-    private void startShops(Setup setup, Instances instances) throws IOException {
-        Map<String, Instance> started = new LinkedHashMap<>();
-        for (Store store : DATABASES) {
-            List<String> starterProperties = setup.starterProperties(store, Servers.DEFAULT_DELAY, "ours");
-            started.put(
-                    starterLabel(store),
-                    instances.start(
-                            starterProperties, Shipping.class, DurableTopic.class, DurableTopic.Listener.class));
-            if (store == Store.POSTGRESQL) {
-                started.put(
-                        MODULITH, instances.start(setup.modulithProperties(), Shipping.class, ModulithEvents.class));
-                List<String> schedulerProperties =
-                        setup.propertiesWithoutStore(store, Servers.DEFAULT_DELAY, "scheduler");
-                started.put(DB_SCHEDULER, instances.start(schedulerProperties, Shipping.class, ScheduledTasks.class));
-            }
-            List<String> directProperties = setup.propertiesWithoutStore(store, Servers.DEFAULT_DELAY, "direct");
-            started.put(direct(store), instances.start(directProperties, Shipping.class, DirectCalls.class));
+    private void warmUp() throws InterruptedException, ExecutionException {
+        for (Shop shop : shops.values()) {
+            Shop.Rates unused = shop.publishAndHandle(Handler.READ_AND_INSERT, WARM_UP_TRIALS * orders);
         }
-        started.forEach((label, instance) -> shops.put(label, new Shop(instance, instance, setup.publishers())));
+        verifyShops();
     }
 
     /** Starts applications with two instances each, only one of which has the listener. */
@@ -148,7 +149,7 @@ public final class ListenersSuite {
                 Shop shop = entry.getValue();
                 handled.add(entry.getKey(), shop.handleBacklog(handler, orders, Shop.UNIQUE_KEYS));
                 shop.verify();
-                if (entry.getKey().equals(starterLabel(Store.POSTGRESQL))) {
+                if (entry.getKey().equals(Contender.STARTER.labelOn(Store.POSTGRESQL))) {
                     String label = entry.getKey() + ", " + SMALL_KEY_COUNT + " keys";
                     handled.add(label, shop.handleBacklog(handler, orders, id -> id % SMALL_KEY_COUNT));
                     shop.verify();
@@ -163,12 +164,12 @@ public final class ListenersSuite {
             page.addParagraph("Each publisher writes its share of the orders in one transaction, and all commit"
                     + " together. Time is measured from those commits to the handler's last commit.");
         }
-        addGoals(handled);
+        DATABASES.forEach(store -> addGoal(handled, store, 1));
     }
 
-    private void measurePublishing(Handler handler) throws Exception {
-        Rates handled = new Rates("From publishing to handling, " + handler.label);
-        Rates published = new Rates("Publishing, " + handler.label);
+    private void measurePublishing(Handler handler, String work) throws Exception {
+        Rates handled = new Rates("From publishing to handling, " + work);
+        Rates published = new Rates("Publishing, " + work);
         for (int round = 0; round < rounds; round++) {
             for (Map.Entry<String, Shop> entry : shops.entrySet()) {
                 Shop.Rates rates = entry.getValue().publishAndHandle(handler, orders);
@@ -182,25 +183,25 @@ public final class ListenersSuite {
                         label, handled.of(label).format(), published.of(label).format()))
                 .toList();
         page.addTable(handled.title(), List.of("", "handled per second", "published per second"), rows);
-        if (handler == Handler.INSERT) {
+        if (work.equals(Handler.INSERT.label)) {
             page.addParagraph("Each publisher transaction inserts one order and publishes it."
                     + " Time is measured from the first transaction to the last commit of the handler"
                     + " (handled) or of a publisher (published).");
         }
-        addGoals(handled);
+        addGoal(published, Store.POSTGRESQL, 1.2);
+        addGoal(handled, Store.POSTGRESQL, 1.2);
+        addGoal(handled, Store.MARIADB, 1);
     }
 
-    private void addGoals(Rates handled) {
-        String starterRow = starterLabel(Store.POSTGRESQL);
-        String title = handled.title() + ", PostgreSQL: ratio to ";
-        goals.addLowerBound(title + "Spring Modulith", 1, handled.ratio(starterRow, MODULITH));
-        goals.addLowerBound(title + "db-scheduler", 1, handled.ratio(starterRow, DB_SCHEDULER));
-        for (Store store : DATABASES) {
-            goals.addLowerBound(
-                    handled.title() + ", " + store.label() + ": ratio to direct calls",
-                    0.7,
-                    handled.ratio(starterLabel(store), direct(store)));
-        }
+    private void addGoal(Rates rates, Store store, double minimum) {
+        String best = Stream.of(Contender.MODULITH, Contender.DB_SCHEDULER)
+                .map(peer -> peer.labelOn(store))
+                .max(Comparator.comparingDouble(label -> rates.of(label).median()))
+                .orElseThrow();
+        goals.addLowerBound(
+                rates.title() + ": ratio to the best peer (" + best + ")",
+                minimum,
+                rates.ratio(Contender.STARTER.labelOn(store), best));
     }
 
     private void measureLatency() throws InterruptedException {
@@ -230,10 +231,13 @@ public final class ListenersSuite {
                 + " Timing starts before the publisher sends its commit, so it includes that flush, and"
                 + " ends at the first line of the handler.");
         for (Store store : DATABASES) {
-            for (String label : List.of(starterLabel(store), remoteListenerLabel(store))) {
+            double goal = store == Store.MARIADB
+                    ? 20
+                    : millis(Objects.requireNonNull(latencies.get(Contender.MODULITH.labelOn(store))), 0.5);
+            for (String label : List.of(Contender.STARTER.labelOn(store), remoteListenerLabel(store))) {
                 double median = millis(Objects.requireNonNull(latencies.get(label)), 0.5);
                 goals.addUpperBound(
-                        "Idle, " + label.replace("**", "") + ": median, ms", 20, Spread.of(List.of(median)));
+                        "Idle, " + label.replace("**", "") + ": median, ms", goal, Spread.of(List.of(median)));
             }
         }
     }
@@ -248,15 +252,7 @@ public final class ListenersSuite {
         return Latencies.quantileMicros(List.of(samples), quantile) / 1_000;
     }
 
-    private static String starterLabel(Store store) {
-        return store.label() + ", **`oncePerApplication`**";
-    }
-
     private static String remoteListenerLabel(Store store) {
-        return starterLabel(store) + " on another instance";
-    }
-
-    private static String direct(Store store) {
-        return store.label() + ", direct calls";
+        return Contender.STARTER.labelOn(store) + " on another instance";
     }
 }

@@ -40,9 +40,9 @@ record Setup(Servers servers, int threads) {
         return properties;
     }
 
-    List<String> modulithProperties() throws IOException {
-        List<String> properties = propertiesWithoutStore(Store.POSTGRESQL, Servers.DEFAULT_DELAY, "modulith");
-        properties.add(ModulithFilter.PROPERTY + "=true");
+    List<String> modulithProperties(Store store, String database) throws IOException {
+        List<String> properties = propertiesWithoutStore(store, Servers.DEFAULT_DELAY, database);
+        properties.add(OptionalLibraries.MODULITH + "=true");
         properties.add("spring.modulith.events.completion-mode=delete");
         properties.add("spring.task.execution.pool.core-size=" + threads);
         return properties;

@@ -3,6 +3,7 @@ package io.coordination.benchmarks.listeners;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -18,6 +19,7 @@ final class Shipping {
     record Progress(long shipped, long firstCallAt, long latestCallAt, long latestCommitAt) {}
 
     private final JdbcTemplate jdbc;
+    private final @Nullable Entities entities;
     private volatile Handler handler = Handler.INSERT;
     private long calls;
     private long shipped;
@@ -26,8 +28,10 @@ final class Shipping {
     private long latestCallAt;
     private long latestCommitAt;
 
-    Shipping(JdbcTemplate jdbc) {
+    Shipping(JdbcTemplate jdbc, @Nullable Entities entities) {
         this.jdbc = jdbc;
+        this.entities = entities;
+
         // No unique key, so that duplicate calls are visible
         jdbc.execute("create table if not exists shipment (order_id bigint not null, address varchar(100) not null)");
         jdbc.execute("create table if not exists orders (id bigint primary key, address varchar(100) not null)");
@@ -39,7 +43,11 @@ final class Shipping {
 
     void ship(Order order) {
         recordCall();
-        handler.run(jdbc, order);
+        if (entities == null) {
+            handler.run(jdbc, order);
+        } else {
+            entities.persistShipment(order);
+        }
         AfterCommit.register(this::recordCommit);
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -34,9 +35,20 @@ final class Shop {
     private final TransactionTemplate transactionTemplate;
     private final Shipping shipping;
     private final int publishers;
+    private final LongConsumer orderWriter;
     private final AtomicLong lastId = new AtomicLong();
 
     Shop(Instance publisher, Instance listener, int publishers) {
+        this(
+                publisher,
+                listener,
+                publishers,
+                id -> publisher.bean(JdbcTemplate.class).update(INSERT_ORDER, id));
+    }
+
+    /** @param orderWriter writes the order with the given id in the publisher's transaction */
+    Shop(Instance publisher, Instance listener, int publishers, LongConsumer orderWriter) {
+        this.orderWriter = orderWriter;
         this.delivery = publisher.bean(OrderDelivery.class);
         this.jdbc = publisher.bean(JdbcTemplate.class);
         this.transactionTemplate = publisher.bean(TransactionTemplate.class);
@@ -116,7 +128,7 @@ final class Shop {
     private long placeOrder() {
         return Objects.requireNonNull(transactionTemplate.execute(status -> {
             long id = lastId.incrementAndGet();
-            jdbc.update(INSERT_ORDER, id);
+            orderWriter.accept(id);
             delivery.publish(new Order(id, UNIQUE_KEYS.applyAsLong(id)));
             return System.nanoTime();
         }));

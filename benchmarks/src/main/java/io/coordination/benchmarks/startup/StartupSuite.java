@@ -17,7 +17,7 @@ public final class StartupSuite {
     private static final String OTHER_LIBRARIES =
             "lock4j|shedlock|modulith|db-scheduler|spring-integration|jmh|tomcat|curator|zookeeper|redisson|redis|lettuce"
                     + "|hazelcast|resilience4j|failsafe|netty|guava|spring-data|rxjava|kryo|cache-api"
-                    + "|spring-boot-(jdbc|sql|transaction|persistence|data)";
+                    + "|hibernate|spring-orm|jakarta.persistence|spring-boot-(jdbc|jpa|sql|transaction|persistence|data)";
 
     private StartupSuite() {}
 

@@ -1,4 +1,4 @@
-/** Parts of durable topics that the stores implement. Not for applications: any release may change them. */
+/** Internals of durable topics. Not for applications: any release may change them. */
 @NullMarked
 package io.coordination.durable.internal;
 

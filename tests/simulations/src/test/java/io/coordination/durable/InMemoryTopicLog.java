@@ -43,12 +43,35 @@ final class InMemoryTopicLog implements TopicLog {
 
     @Override
     public AddedMessage add(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
+
+        return write(
+                owner,
+                topic,
+                payload,
+                headers,
+                onCommit,
+                stored -> tables.outboxRows.put(stored.row().key(), stored));
+    }
+
+    @Override
+    public AddedMessage append(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
+        return write(owner, topic, payload, headers, onCommit, stored -> {});
+    }
+
+    private AddedMessage write(
+            ProcessId owner,
+            String topic,
+            Body payload,
+            Headers headers,
+            Runnable onCommit,
+            Consumer<OutboxRow> outbox) {
         MessageId id = new MessageId(owner, tables.outbox.nextTimestamp());
         Row row = new Row("message " + id.number(), owner, null, topic, payload, headers);
         tables.transactions.write(() -> {
-            tables.outboxRows.put(row.key(), new OutboxRow(row, id.number(), true));
+            outbox.accept(new OutboxRow(row, id.number(), true));
             tables.append(topic, new LogEntry(row.key(), 0, id, payload, null, headers));
         });
+
         Consumer<Boolean> onOutcome = isCommitted -> {
             if (isCommitted) {
                 onCommit.run();

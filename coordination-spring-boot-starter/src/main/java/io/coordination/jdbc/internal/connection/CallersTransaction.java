@@ -8,6 +8,7 @@ import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -141,6 +142,35 @@ public final class CallersTransaction {
                 && require()
                         .commitWith(
                                 () -> wrapper.accept(() -> runInside(jdbc -> runAndCommit(jdbc, statement, planning))));
+    }
+
+    /**
+     * Runs the last statements of the transaction, if possible in one round trip with its commit. Must be called from
+     * an action {@linkplain ThreadTransaction#beforeCommit before the commit}.
+     */
+    public void runLast(Supplier<List<Sql>> statements) {
+        Function<List<Sql>, Sql> joinWithCommit = runInside(
+                        jdbc -> Optional.ofNullable(jdbc.dialect().joinWithCommit(jdbc)))
+                .orElse(null);
+        if (joinWithCommit == null || !require().commitWith(() -> commitWith(statements.get(), joinWithCommit))) {
+            List<Sql> remaining = statements.get();
+            runInside(jdbc -> {
+                Statements pipeline = new Statements(jdbc);
+                remaining.forEach(pipeline::execute);
+                return pipeline.flush();
+            });
+        }
+    }
+
+    /** Sets no network timeout, because the application's own commit has none either. */
+    private void commitWith(List<Sql> statements, Function<List<Sql>, Sql> joinWithCommit) {
+        if (!statements.isEmpty()) {
+            Sql joined = joinWithCommit.apply(statements);
+            new JdbcTemplate(dataSource, true).execute(joined.text(), (PreparedStatement statement) -> {
+                new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
+                return statement.execute();
+            });
+        }
     }
 
     private static boolean runAndCommit(Session jdbc, Sql statement, Planning planning) {

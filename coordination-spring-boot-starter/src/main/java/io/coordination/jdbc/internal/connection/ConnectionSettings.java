@@ -43,7 +43,7 @@ public record ConnectionSettings(
             @Nullable String user,
             @Nullable String password) {
         Properties properties = new Properties();
-        properties.putAll(Dialect.ofUrl(url).loginTimeouts());
+        properties.putAll(Dialect.ofUrl(url).dedicatedConnectionProperties());
         driverProperties.forEach((name, value) -> properties.setProperty(name.toString(), value.toString()));
         return () -> {
             Driver driver = driverClass == null
@@ -82,6 +82,7 @@ public record ConnectionSettings(
                     statement.execute(sql);
                 }
             }
+            dialect.inspectDedicatedConnection(connection);
             return connection;
         } catch (SQLException | RuntimeException failure) {
             JdbcUtils.closeConnection(connection);

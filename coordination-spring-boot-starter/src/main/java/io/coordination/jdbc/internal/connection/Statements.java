@@ -37,7 +37,7 @@ public final class Statements {
     public Statements(Session jdbc) {
         this.jdbc = jdbc;
         this.dialect = jdbc.dialect();
-        this.isPipelined = dialect.canPipeline(jdbc);
+        this.isPipelined = dialect.canSendTogether(jdbc);
     }
 
     /** Runs statements in one transaction, on a connection in auto-commit mode. */
@@ -90,9 +90,9 @@ public final class Statements {
 
     /** Like {@link #count} for an insert. If a key exists already, the count is less than the number of its rows. */
     public AtomicInteger insertIfAbsent(Sql insert) {
-        return isPipelined
+        return dialect.canPipeline(jdbc)
                 ? count(new Sql("").add(insert).add(dialect.ignoreDuplicateClause()))
-                : new AtomicInteger(dialect.insertIfAbsent(jdbc, insert));
+                : new AtomicInteger(dialect.insertIfAbsent(flush(), insert));
     }
 
     public <T> List<T> query(Sql sql, RowMapper<T> mapper) {

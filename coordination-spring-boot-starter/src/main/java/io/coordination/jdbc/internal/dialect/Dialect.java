@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -119,8 +120,15 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return Map.of();
     }
 
-    /**
-     * Returns a statement that sets a short row lock timeout on a dedicated connection, or null if {@link #update} and
+    /** Returns the driver properties of dedicated connections. Those of the application take precedence. */
+    default Map<String, String> dedicatedConnectionProperties() {
+        return loginTimeouts();
+    }
+
+    /** Finds out what a new dedicated connection supports. */
+    default void inspectDedicatedConnection(Connection connection) {}
+
+    /** Returns a statement that sets a short row lock timeout on a dedicated connection, or null if {@link #update} and
      * {@link #take} set it themselves.
      */
     default @Nullable String shortLockTimeout() {
@@ -166,6 +174,18 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
 
     /** Returns a condition that a column equals one of the given strings. */
     default Sql in(String column, List<String> strings) {
+        // MariaDB turns a list of 1,000 values into a join, and then scans the table
+        int maximum = 512;
+        if (strings.size() > maximum) {
+            return new Sql("(")
+                    .addEach(
+                            IntStream.iterate(0, from -> from < strings.size(), from -> from + maximum)
+                                    .boxed()
+                                    .toList(),
+                            " or ",
+                            from -> in(column, strings.subList(from, Math.min(strings.size(), from + maximum))))
+                    .add(")");
+        }
         // Pad to a power of two to limit the number of distinct prepared statements
         int parameters = Integer.highestOneBit(strings.size() * 2 - 1);
         Object[] values = Arrays.copyOf(strings.toArray(), parameters);
@@ -200,9 +220,14 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return new Sql(now());
     }
 
-    /** Whether several statements can be sent as one. */
+    /** Whether several statements can be sent as one, and a failure of one ends the transaction. */
     default boolean canPipeline(JdbcOperations jdbc) {
         return false;
+    }
+
+    /** Whether several statements can be sent as one. They stop at the first failure. */
+    default boolean canSendTogether(JdbcOperations jdbc) {
+        return canPipeline(jdbc);
     }
 
     /** Returns the statements that precede the library's short statements and apply settings until the commit. */
@@ -249,8 +274,23 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
 
     /** Returns SQL for the rows of an insert. The values must be of type {@link String} or {@link Long}. */
     default Sql insertRows(List<List<Object>> rows) {
+        return insertRows(rows, new Sql(""));
+    }
+
+    /** @param furtherColumns expressions that follow the values of each row, each after a comma */
+    default Sql insertRows(List<List<Object>> rows, Sql furtherColumns) {
         return new Sql("values ")
-                .addEach(rows, ", ", row -> new Sql("(?" + ", ?".repeat(row.size() - 1) + ")", row.toArray()));
+                .addEach(
+                        rows,
+                        ", ",
+                        row -> new Sql("(?" + ", ?".repeat(row.size() - 1), row.toArray())
+                                .add(furtherColumns)
+                                .add(")"));
+    }
+
+    /** Returns an id from a column of another table, in a form that can use an index of a column in ASCII. */
+    default String asAscii(String column) {
+        return column;
     }
 
     /** Returns SQL that runs a query for each of the given strings and combines the results. */
@@ -279,6 +319,33 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
     /** Returns a statement that runs a change, and divides by zero unless it has changed this number of rows. Returns null if the database has none. */
     default @Nullable Sql failUnlessChanged(Sql change, int rows) {
         return null;
+    }
+
+    /** Returns a function that joins statements with the commit of the caller's transaction, or null if that is not possible. */
+    default @Nullable Function<List<Sql>, Sql> joinWithCommit(JdbcOperations jdbc) {
+        return null;
+    }
+
+    /** Whether the failure of a statement makes all later ones fail, until the caller rolls back. */
+    default boolean abortsAfterFailure() {
+        return false;
+    }
+
+    /** Runs an insert, and returns what {@link #updateOwnRows} needs besides the ids to find its rows. */
+    default List<String> insertOwnRows(JdbcOperations jdbc, Sql insert) {
+        jdbc.update(insert.text(), insert.values());
+        return List.of();
+    }
+
+    /**
+     * Returns statements that update rows which this transaction has inserted. Under {@code SERIALIZABLE}, they
+     * conflict with no other transaction. If there is only one, its update count is the number of rows.
+     */
+    default List<Sql> updateOwnRows(String table, Sql assignment, List<String> ids, List<String> addresses) {
+        return List.of(new Sql("update " + tableReferenceById(table) + " set ")
+                .add(assignment)
+                .add(" where ")
+                .add(in("id", ids)));
     }
 
     /** Updates rows by key, using a query plan for the current table size. Returns the row count. */

@@ -7,13 +7,22 @@ import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.sql.TakeRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -23,6 +32,12 @@ import org.springframework.jdbc.core.JdbcOperations;
  * {@code last_insert_id}.
  */
 record MySqlDialect() implements Dialect {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    /** The dedicated connections that accept several statements at once. */
+    private static final Set<Connection> MULTI_STATEMENT_CONNECTIONS =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("", "values($1)");
 
@@ -59,6 +74,54 @@ record MySqlDialect() implements Dialect {
     @Override
     public Map<String, String> loginTimeouts() {
         return Map.of("connectTimeout", "10000", "socketTimeout", "10000");
+    }
+
+    @Override
+    public Map<String, String> dedicatedConnectionProperties() {
+        Map<String, String> properties = new HashMap<>(loginTimeouts());
+        properties.put("allowMultiQueries", "true");
+        return properties;
+    }
+
+    /** The URL, the pool's properties or a proxy may forbid several statements at once. */
+    @Override
+    public void inspectDedicatedConnection(Connection connection) {
+        try (PreparedStatement probe = connection.prepareStatement("do ?; select ?")) {
+            probe.setInt(1, 1);
+            probe.setInt(2, 2);
+            if (!probe.execute() && probe.getMoreResults()) {
+                MULTI_STATEMENT_CONNECTIONS.add(connection);
+            }
+        } catch (SQLException refused) {
+            log.debug("A dedicated connection sends its statements one at a time", refused);
+        }
+    }
+
+    @Override
+    public boolean canSendTogether(JdbcOperations jdbc) {
+        return Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
+                MULTI_STATEMENT_CONNECTIONS.contains(DriverTransactionStatus.unwrap(connection))));
+    }
+
+    /** Only MariaDB has compound statements outside procedures. The comment keeps its driver from preparing one on the server. */
+    @Override
+    public @Nullable Function<List<Sql>, Sql> joinWithCommit(JdbcOperations jdbc) {
+        return jdbc.execute(RollbackBehavior::of) == RollbackBehavior.MARIADB
+                ? statements -> new Sql("/*client prepare*/ begin not atomic ")
+                        .addEach(statements, "; ", sql -> sql)
+                        .add("; commit; end")
+                : null;
+    }
+
+    /** Under {@code SERIALIZABLE}, each read would wait for the rows of open publishers. */
+    @Override
+    public List<String> beginStatements(Commit commit) {
+        return List.of("set transaction isolation level repeatable read", "begin");
+    }
+
+    @Override
+    public String asAscii(String column) {
+        return "convert(" + column + " using ascii)";
     }
 
     @Override

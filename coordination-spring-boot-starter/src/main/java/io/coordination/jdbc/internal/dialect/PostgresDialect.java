@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
 import org.springframework.dao.CannotAcquireLockException;
@@ -309,9 +310,11 @@ public record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public Sql insertRows(List<List<Object>> rows) {
+    public Sql insertRows(List<List<Object>> rows, Sql furtherColumns) {
         List<Integer> columns = IntStream.range(0, rows.get(0).size()).boxed().toList();
-        return new Sql("select * from unnest(")
+        return new Sql("select *")
+                .add(furtherColumns)
+                .add(" from unnest(")
                 .addEach(
                         columns,
                         ", ",
@@ -336,6 +339,39 @@ public record PostgresDialect() implements Dialect {
         return new Sql("cross join lateral (select * from " + table + " " + alias + " where ")
                 .add(condition)
                 .add(" limit 1) " + alias);
+    }
+
+    @Override
+    public @Nullable Function<List<Sql>, Sql> joinWithCommit(JdbcOperations jdbc) {
+        return canPipeline(jdbc)
+                ? statements ->
+                        new Sql("").addEach(statements, "; ", sql -> sql).add("; commit")
+                : null;
+    }
+
+    @Override
+    public boolean abortsAfterFailure() {
+        return true;
+    }
+
+    @Override
+    public List<String> insertOwnRows(JdbcOperations jdbc, Sql insert) {
+        return jdbc.query(
+                insert.text() + " returning cast(ctid as text)", (row, index) -> row.getString(1), insert.values());
+    }
+
+    /** Finds the rows by their physical addresses, because a scan of the table or of an index takes predicate locks. */
+    @Override
+    public List<Sql> updateOwnRows(String table, Sql assignment, List<String> ids, List<String> addresses) {
+        return List.of(
+                new Sql(
+                        "select set_config('coordination.seqscan', current_setting('enable_seqscan'), true), set_config('enable_seqscan', 'off', true)"),
+                new Sql("update " + table + " set ")
+                        .add(assignment)
+                        .add(" where ctid = any(cast(cast(? as text[]) as tid[])) and ", (Object)
+                                addresses.toArray(String[]::new))
+                        .add(in("id || ''", ids)),
+                new Sql("select set_config('enable_seqscan', current_setting('coordination.seqscan'), true)"));
     }
 
     @Override

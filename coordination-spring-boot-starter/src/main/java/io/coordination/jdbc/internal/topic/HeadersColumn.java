@@ -8,6 +8,7 @@ import io.coordination.work.internal.Headers;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The column {@code headers}, which tables lack until the scripts of release 0.4 have run. Thread-safe. */
 public final class HeadersColumn {
@@ -49,12 +50,31 @@ public final class HeadersColumn {
         return exists() ? "headers" : "''";
     }
 
-    /** Returns an insert of one row, with the headers if there is a column for them. */
-    public Sql insert(String table, String columns, Sql values, Map<String, String> headers) {
-        Headers all = Headers.of(headers);
-        if (all.isRequired() && !exists()) {
+    /** Throws an exception if the application has set headers, and there is no column for them. */
+    void requireStorable(Map<String, String> headers) {
+        if (!exists() && Headers.of(headers).isRequired()) {
             throw new IllegalStateException("A durable message with headers cannot be stored. " + describeMissing());
         }
+    }
+
+    /** Returns what follows the other columns of an insert. */
+    String columnSuffix() {
+        return exists() ? ", headers" : "";
+    }
+
+    /** Returns the values of a row, followed by the headers if there is a column for them. */
+    List<Object> appendTo(List<Object> values, Map<String, String> headers) {
+        return exists()
+                ? Stream.concat(values.stream(), Stream.of(Headers.of(headers).toBase64()))
+                        .toList()
+                : values;
+    }
+
+    /** Returns an insert of one row, with the headers if there is a column for them. */
+    Sql insert(String table, String columns, Sql values, Map<String, String> headers) {
+        requireStorable(headers);
+        Headers all = Headers.of(headers);
+
         return all.isEmpty() || !exists()
                 ? new Sql("insert into " + table + " (" + columns + ") values (")
                         .add(values)

@@ -66,7 +66,8 @@ public final class JdbcCursors implements Cursors {
                         + logPositionSubquery + firstRowClause + logPositionSubquery + " and l.log_position > 0"
                         + firstRowClause
                         + "(select d.log_position from " + tables.delivery
-                        + " d where d.listener_id = c.id order by d.listener_id, d.log_position" + dialect.limit(1)
+                        + " d where d.listener_id = " + dialect.asAscii("c.id")
+                        + " order by d.listener_id, d.log_position" + dialect.limit(1)
                         + "), "
                         + "(select k.due_at from " + tables.key
                         + " k where k.listener_id = c.id order by k.listener_id, k.due_at" + dialect.limit(1) + ")"

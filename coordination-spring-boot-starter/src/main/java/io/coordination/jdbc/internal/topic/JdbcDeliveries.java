@@ -134,7 +134,8 @@ public final class JdbcDeliveries implements Deliveries {
                     upTo));
             statements.execute(new Sql(
                     "delete from " + tables.key + " where listener_id = ? and not exists (select 1 from "
-                            + tables.delivery + " d where d.key_id = " + tables.key + ".id)",
+                            + tables.delivery + " d where d.key_id = " + statements.dialect.asAscii(tables.key + ".id")
+                            + ")",
                     listenerId));
             return cursor;
         });

@@ -74,7 +74,8 @@ final class JdbcKeyTransaction implements KeyTransaction {
 
     private List<KeyRow> queryKeyRows(Sql condition) {
         Sql sql = new Sql("select k.id, k.owner, k.due_at, k.failed_position, k.attempts, (select d.log_position from "
-                        + tables.delivery + " d where d.key_id = k.id order by d.key_id, d.log_position"
+                        + tables.delivery + " d where d.key_id = " + dialect.asAscii("k.id")
+                        + " order by d.key_id, d.log_position"
                         + dialect.limit(1) + ") from "
                         + tables.key + " k where ")
                 .add(condition);

@@ -44,45 +44,54 @@ public final class JdbcTopicLog implements TopicLog {
 
     @Override
     public AddedMessage add(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
+
+        return write(new NewMessage(newRow(owner, topic, payload, headers), outbox.nextTimestamp(), true), onCommit);
+    }
+
+    @Override
+    public AddedMessage append(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
+        return write(new NewMessage(newRow(owner, topic, payload, headers), outbox.nextTimestamp(), false), onCommit);
+    }
+
+    private Outbox.Row newRow(ProcessId owner, String topic, Body payload, Headers headers) {
+        return new Outbox.Row(outbox.keys.newLoggedKey(outbox.nextTimestamp()), owner, null, topic, payload, headers);
+    }
+
+    private AddedMessage write(NewMessage message, Runnable onCommit) {
+        String topic = message.row().topic();
         boolean inTransaction = outbox.requireWritable(topic);
-        long number = outbox.nextTimestamp();
-        Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload, headers);
-        MessageId id = new MessageId(owner, number);
-        LogEntry entry = new LogEntry(row.key(), 0, id, payload, null, headers);
-        String log = outbox.translateErrors(() -> {
+        outbox.translateErrors(() -> {
             // Before the caller's connection is taken, because these lookups may need another one
             outbox.prepareInsert();
             tables.location.prepare();
-            tables.headers.exists();
-            return inTransaction
-                    ? outbox.transaction.runInside(jdbc -> {
-                        Statements statements = new Statements(jdbc);
-                        String written = prepareWrite(jdbc, row, entry).apply(statements);
-                        statements.send();
-                        return written;
-                    })
-                    : outbox.transaction.runOutside(jdbc -> Statements.runInTransaction(
-                            jdbc, dialect -> List.of("begin"), prepareWrite(jdbc, row, entry)));
+            tables.headers.requireStorable(message.row().headers());
+            if (message.hasOutboxRow()) {
+                outbox.headers.requireStorable(message.row().headers());
+            }
+            return true;
         });
         if (inTransaction) {
-            CommitTimestamps.of(log, outbox.transaction).add(row.key(), topic, onCommit);
+            outbox.translateErrors(() -> outbox.transaction.runInside(jdbc ->
+                            TransactionMessages.of(MessageInserts.on(jdbc, tables, outbox, topic), jdbc.dialect())))
+                    .add(message, onCommit);
         } else {
+            outbox.translateErrors(() -> outbox.transaction.runOutside(jdbc -> insertAlone(jdbc, message)));
             onCommit.run();
         }
-
-        return new AddedMessage(row, id);
+        return new AddedMessage(message.row(), new MessageId(message.row().owner(), message.number()));
     }
 
-    /** Returns the inserts of a message. They yield the name of the log on the caller's connection. */
-    private Function<Statements, String> prepareWrite(Session caller, Outbox.Row row, LogEntry entry) {
-        Sql insert = outbox.insertStatement(caller, row, entry.id().number());
-        String log = tables.location.requirePrefix(caller, OutboxWriter.describeRefusal(row.topic())) + tables.log;
-        return statements -> {
-            Sql append = tables.appendSql(statements.dialect, log, row.topic(), entry);
-            statements.execute(insert);
-            statements.execute(append);
-            return log;
-        };
+    private boolean insertAlone(Session jdbc, NewMessage message) {
+        List<Sql> inserts = MessageInserts.on(
+                        jdbc, tables, outbox, message.row().topic())
+                .insertAll(jdbc.dialect(), List.of(message));
+        if (inserts.size() == 1) {
+            return jdbc.update(inserts.get(0).text(), inserts.get(0).values()) == 1;
+        }
+        return Statements.runInTransaction(jdbc, dialect -> List.of("begin"), statements -> {
+            inserts.forEach(statements::execute);
+            return true;
+        });
     }
 
     @Override

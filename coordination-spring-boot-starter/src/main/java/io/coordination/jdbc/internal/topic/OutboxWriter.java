@@ -6,6 +6,7 @@ import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
@@ -66,7 +67,7 @@ public final class OutboxWriter {
     }
 
     /** Returns a timestamp that increases with each call. */
-    public long nextTimestamp() {
+    long nextTimestamp() {
         return hybridClock.next(clock.now().micros());
     }
 
@@ -77,19 +78,34 @@ public final class OutboxWriter {
     }
 
     /** Throws an exception unless the caller's connection reaches the table that the instances read. */
-    public Sql insertStatement(Session caller, Row row, long writtenAt) {
-        return headers.insert(
-                location.requirePrefix(caller, describeRefusal(row.topic())) + table.name(),
-                "id, application, owner, written_at, topic, payload",
-                new Sql(
-                        "?, ?, ?, ?, ?, ?",
-                        row.key(),
-                        table.application(),
-                        row.owner().toString(),
-                        writtenAt,
-                        row.topic(),
-                        encode(row.payload())),
-                row.headers());
+    String requirePrefix(Session caller, String topic) {
+        return location.requirePrefix(caller, describeRefusal(topic));
+    }
+
+    /** Returns the insert of a message that is not in the log. */
+    public Sql insertStatement(Session caller, Row row) {
+        headers.requireStorable(row.headers());
+        return insertStatement(
+                caller.dialect(),
+                requirePrefix(caller, row.topic()),
+                List.of(new NewMessage(row, nextTimestamp(), true)));
+    }
+
+    Sql insertStatement(Dialect dialect, String prefix, List<NewMessage> messages) {
+        List<List<Object>> rows = messages.stream()
+                .map(message -> headers.appendTo(
+                        List.of(
+                                message.row().key(),
+                                table.application(),
+                                message.row().owner().toString(),
+                                message.number(),
+                                message.row().topic(),
+                                encode(message.row().payload())),
+                        message.row().headers()))
+                .toList();
+        return new Sql("insert into " + prefix + table.name() + " (id, application, owner, written_at, topic, payload"
+                        + headers.columnSuffix() + ") ")
+                .add(dialect.insertRows(rows));
     }
 
     public static String encode(Body payload) {

@@ -88,7 +88,7 @@ public final class TransactionConnection {
         return TransactionSynchronizationManager.getResourceMap().containsValue(holder);
     }
 
-    boolean isBoundTo(DataSource dataSource) {
+    public boolean isBoundTo(DataSource dataSource) {
         return TransactionSynchronizationManager.getResource(dataSource) == holder;
     }
 

@@ -1,9 +1,6 @@
 package io.coordination.jdbc.internal.transaction;
 
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -13,7 +10,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * The outcome of the work that a transaction has done so far. It differs from that of the transaction after a rollback
  * to an earlier savepoint. Thread-safe once created.
  */
-public final class TransactionOutcome implements TransactionSynchronization {
+public final class TransactionOutcome {
 
     public enum Status {
         COMMITTED,
@@ -22,50 +19,38 @@ public final class TransactionOutcome implements TransactionSynchronization {
         UNKNOWN
     }
 
-    /**
-     * The order value of the listener that {@link #addListenerFirst} added most recently. Decremented for each new
-     * listener, because Spring calls synchronizations with a lower order first.
-     */
-    private static final AtomicInteger LAST_ORDER = new AtomicInteger();
-
     private final ThreadTransaction transaction;
     private final boolean wasOpen;
-    private final int order;
     private volatile @Nullable Consumer<Status> completionListener;
-
-    /** The savepoints created after this object. Rolling back to one of them does not undo the tracked work. */
-    private final Set<Object> laterSavepoints = new HashSet<>();
-
     private volatile boolean isRolledBackToSavepoint;
     private volatile boolean isCommitted;
 
-    private TransactionOutcome(ThreadTransaction transaction, int order, @Nullable Consumer<Status> listener) {
+    private TransactionOutcome(ThreadTransaction transaction, @Nullable Consumer<Status> listener) {
         this.transaction = transaction;
         this.wasOpen = transaction.isOpen();
-        this.order = order;
         this.completionListener = listener;
     }
 
     /** Adds a listener that runs after the existing ones. Returns a callback that removes it. */
     public static Runnable addListener(ThreadTransaction transaction, Consumer<Status> listener) {
-        return new TransactionOutcome(transaction, LOWEST_PRECEDENCE, listener).listen();
+        return new TransactionOutcome(transaction, listener).listen(OutcomeGroup.Order.LAST);
     }
 
     /** Adds a listener that runs before the existing ones. Returns a callback that removes it. */
     public static Runnable addListenerFirst(ThreadTransaction transaction, Consumer<Status> listener) {
-        return new TransactionOutcome(transaction, LAST_ORDER.decrementAndGet(), listener).listen();
+        return new TransactionOutcome(transaction, listener).listen(OutcomeGroup.Order.FIRST);
     }
 
-    private Runnable listen() {
+    private Runnable listen(OutcomeGroup.Order order) {
         transaction.watch();
-        transaction.register(this);
+        OutcomeGroup.of(transaction, order).add(this);
         return () -> completionListener = null;
     }
 
     /** Tracks the outcome without a listener, and without {@linkplain ThreadTransaction#watch() watching}. */
     public static TransactionOutcome track(ThreadTransaction transaction) {
-        TransactionOutcome outcome = new TransactionOutcome(transaction, LOWEST_PRECEDENCE, null);
-        transaction.register(outcome);
+        TransactionOutcome outcome = new TransactionOutcome(transaction, null);
+        OutcomeGroup.of(transaction, OutcomeGroup.Order.LAST).add(outcome);
         return outcome;
     }
 
@@ -78,28 +63,15 @@ public final class TransactionOutcome implements TransactionSynchronization {
         return isRolledBackToSavepoint;
     }
 
-    @Override
-    public int getOrder() {
-        return order;
+    void onRollbackToEarlierSavepoint() {
+        isRolledBackToSavepoint = true;
     }
 
-    @Override
-    public void savepoint(Object savepoint) {
-        laterSavepoints.add(savepoint);
-    }
-
-    @Override
-    public void savepointRollback(Object savepoint) {
-        isRolledBackToSavepoint |= !laterSavepoints.contains(savepoint);
-    }
-
-    @Override
-    public void afterCommit() {
+    void onCommit() {
         isCommitted = true;
     }
 
-    @Override
-    public void afterCompletion(int reportedStatus) {
+    void onCompletion(int reportedStatus) {
         Consumer<Status> listener = completionListener;
         if (listener != null) {
             Status status = toStatus(reportedStatus);
@@ -117,12 +89,12 @@ public final class TransactionOutcome implements TransactionSynchronization {
             return Status.ROLLED_BACK;
         }
         // Spring reports an unknown status if a method joined this transaction after its commit
-        if (isCommitted && reportedStatus == STATUS_UNKNOWN) {
+        if (isCommitted && reportedStatus == TransactionSynchronization.STATUS_UNKNOWN) {
             return Status.COMMITTED;
         }
         return switch (wasOpen ? transaction.correct(reportedStatus) : reportedStatus) {
-            case STATUS_COMMITTED -> Status.COMMITTED;
-            case STATUS_ROLLED_BACK -> Status.ROLLED_BACK;
+            case TransactionSynchronization.STATUS_COMMITTED -> Status.COMMITTED;
+            case TransactionSynchronization.STATUS_ROLLED_BACK -> Status.ROLLED_BACK;
             default -> Status.UNKNOWN;
         };
     }

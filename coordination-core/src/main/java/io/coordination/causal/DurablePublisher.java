@@ -1,0 +1,124 @@
+package io.coordination.causal;
+
+import io.coordination.ProcessId;
+import io.coordination.Transactions;
+import io.coordination.causal.internal.MessageLog;
+import io.coordination.runtime.Observers;
+import io.coordination.work.internal.Headers;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Stores a durable message in the caller's transaction, and decides whether it is broadcast after the commit. With a
+ * {@link MessageLog}, that is necessary only while some subscriber does not read the log. Thread-safe.
+ */
+final class DurablePublisher {
+
+    private final DurableMessages sender;
+    private final PeerSynchronizer broadcast;
+    private final Transactions transactions;
+    private final Observers<MessageObserver> observers;
+
+    /** Separate from the capacity of the broadcast, which may be full while the log accepts messages. */
+    private final MessageCapacity logCapacity;
+
+    DurablePublisher(
+            DurableMessages sender,
+            PeerSynchronizer broadcast,
+            Transactions transactions,
+            RefusalFactory refusalFactory,
+            long maxBytes) {
+        this.sender = sender;
+        this.broadcast = broadcast;
+        this.transactions = transactions;
+        this.observers = refusalFactory.observers();
+        this.logCapacity = new MessageCapacity(refusalFactory, maxBytes);
+    }
+
+    CompletionStage<MessageId> publish(PendingMessage message) {
+        if (!(sender.outbox instanceof MessageLog log) || !log.exists()) {
+            return store(sender.queue.capacity.reserve(message), this::addToOutbox);
+        }
+        return needsBroadcast(log, message.topic())
+                ? store(sender.queue.capacity.reserve(message), reserved -> addToLogAndOutbox(log, reserved))
+                : store(logCapacity.reserve(message), reserved -> addToLog(log, reserved));
+    }
+
+    /**
+     * A message that has been written.
+     *
+     * @param onOutcome receives whether its transaction was committed
+     * @param result the stage for the caller
+     */
+    private record Stored(Consumer<Boolean> onOutcome, CompletionStage<MessageId> result) {}
+
+    private CompletionStage<MessageId> store(PendingMessage message, Function<PendingMessage, Stored> write) {
+        Stored stored;
+        try {
+            stored = write.apply(message);
+        } catch (RuntimeException | Error failure) {
+            message.releaseCapacity().run();
+            throw failure;
+        }
+        if (transactions.afterCompletion(stored.onOutcome()) != null) {
+            message.stage().bindToCurrentTransaction();
+        } else {
+            stored.onOutcome().accept(true);
+        }
+        return stored.result();
+    }
+
+    private Stored addToOutbox(PendingMessage message) {
+        Outbox.Row row = sender.outbox.add(sender.self, message.topic(), message.payload(), headersOf(message));
+        return new Stored(
+                isCommitted -> sender.queue.onTransactionEnded(message.withRow(row), isCommitted), message.stage());
+    }
+
+    private Stored addToLogAndOutbox(MessageLog log, PendingMessage message) {
+        MessageLog.Entry entry =
+                log.appendWithOutboxRow(sender.self, message.topic(), message.payload(), headersOf(message));
+        return new Stored(
+                isCommitted -> sender.queue.onTransactionEnded(message.withRow(entry.row()), isCommitted),
+                toResult(log, message, entry));
+    }
+
+    private Stored addToLog(MessageLog log, PendingMessage message) {
+        MessageLog.Entry entry = log.append(sender.self, message.topic(), message.payload(), headersOf(message));
+        Consumer<Boolean> onOutcome = isCommitted -> {
+            // A subscriber that was added before the commit must receive the message too
+            if (isCommitted && !needsBroadcast(log, message.topic())) {
+                completeWithoutBroadcast(message, entry.id());
+            } else {
+                sender.queue.onTransactionEnded(message.withRow(entry.row()), isCommitted);
+            }
+        };
+        return new Stored(onOutcome, toResult(log, message, entry));
+    }
+
+    private boolean needsBroadcast(MessageLog log, String topic) {
+        List<ProcessId> receivers = broadcast.findReceivers();
+        return receivers == null || !log.isSufficient(topic, receivers);
+    }
+
+    private void completeWithoutBroadcast(PendingMessage message, MessageId id) {
+        message.stage().onTransactionEnded();
+        message.releaseCapacity().run();
+        observers.tell(observer ->
+                observer.published(message.topic(), id, message.payload().length()));
+        sender.queue.finish(message, id, null);
+    }
+
+    /** The caller gets the id of the message in the log, as listeners do. */
+    private static CompletionStage<MessageId> toResult(MessageLog log, PendingMessage message, MessageLog.Entry entry) {
+        PublishOptions options = message.options();
+        return options.guarantee() == Guarantee.HANDLED
+                ? message.stage().thenCompose(sentAs -> log.whenHandled(entry, options.confirmWithin()))
+                : message.stage().thenApply(sentAs -> entry.id());
+    }
+
+    private static Headers headersOf(PendingMessage message) {
+        return Headers.of(message.options().headers());
+    }
+}

@@ -1,0 +1,40 @@
+package io.coordination.causal.internal;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.Outbox;
+import io.coordination.channel.Body;
+import io.coordination.work.internal.Headers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * An outbox that has a log beside it, from which most subscribers read durable messages. Such a message needs the
+ * outbox and the broadcast only for the other subscribers. Thread-safe.
+ */
+public interface MessageLog {
+
+    /** Whether the log exists. May block, and throws an exception if the database cannot tell. */
+    boolean exists();
+
+    /** Whether this process and the given ones read the topic only from the log. Does not block. */
+    boolean isSufficient(String topic, List<ProcessId> receivers);
+
+    /** Writes a message to the log, in the calling thread's transaction. */
+    Entry append(ProcessId owner, String topic, Body payload, Headers headers);
+
+    /** Writes a message to the log and to the outbox, in the calling thread's transaction. */
+    Entry appendWithOutboxRow(ProcessId owner, String topic, Body payload, Headers headers);
+
+    /** Returns a stage that completes when the listeners of the running instances have handled a committed message. */
+    CompletionStage<MessageId> whenHandled(Entry entry, Duration timeout);
+
+    /**
+     * A message in the log.
+     *
+     * @param key its key in the log
+     * @param row what the outbox needs to number the message for the broadcast, even if it has no such row
+     */
+    record Entry(String key, MessageId id, Outbox.Row row) {}
+}

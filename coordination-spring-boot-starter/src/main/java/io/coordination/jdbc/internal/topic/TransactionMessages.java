@@ -1,0 +1,179 @@
+package io.coordination.jdbc.internal.topic;
+
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.DelayedWrite;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionConnection;
+import io.coordination.work.internal.Headers;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionSynchronization;
+
+/**
+ * Writes the messages of one transaction to the log, if possible in one statement that is sent with the commit.
+ *
+ * <p>The log is in commit order: a transaction that publishes first but commits last appears last. So a message that
+ * had to be written earlier gets a new timestamp just before the commit.
+ */
+final class TransactionMessages implements TransactionSynchronization, DelayedWrite.Write {
+
+    /** A statement stays well below the default packet size of MySQL and MariaDB. */
+    private static final int MAX_BYTES_PER_INSERT = 1 << 20;
+
+    private static final int MAX_MESSAGES_PER_INSERT = 512;
+
+    private final MessageInserts inserts;
+    private final Dialect dialect;
+    private final CallersTransaction statements;
+    private final ThreadTransaction transaction;
+    private final Map<String, Runnable> callbacksByTopic = new HashMap<>();
+
+    private final List<NewMessage> unwritten = new ArrayList<>();
+    private int unwrittenBytes;
+    private @Nullable DelayedWrite delay;
+
+    /** The rows that need a new timestamp, one entry for each insert. */
+    private final List<WrittenRows> unstamped = new ArrayList<>();
+
+    private boolean isWriteScheduled;
+
+    private record WrittenRows(List<String> keys, List<String> addresses) {}
+
+    private TransactionMessages(MessageInserts inserts, Dialect dialect, ThreadTransaction transaction) {
+        this.inserts = inserts;
+        this.dialect = dialect;
+        this.statements = inserts.outbox().transaction;
+        this.transaction = transaction;
+    }
+
+    /** Returns the messages of the calling thread's transaction, which must be open. */
+    static TransactionMessages of(MessageInserts inserts, Dialect dialect) {
+        return inserts.outbox().transaction.require().attribute(inserts, transaction -> {
+            TransactionMessages created = new TransactionMessages(inserts, dialect, transaction);
+            transaction.register(created);
+            return created;
+        });
+    }
+
+    void add(NewMessage message, Runnable onCommit) {
+        unwritten.add(message);
+        unwrittenBytes += message.row().payload().length()
+                + Headers.of(message.row().headers()).bytes();
+        callbacksByTopic.put(message.row().topic(), onCommit);
+        TransactionConnection connection = transaction.connection();
+        if (delay == null && connection != null && connection.isBoundTo(statements.dataSource())) {
+            delay = DelayedWrite.tryBegin(connection, this);
+        }
+        if (delay == null || unwritten.size() == MAX_MESSAGES_PER_INSERT || unwrittenBytes >= MAX_BYTES_PER_INSERT) {
+            writeNow();
+        }
+        String key = message.row().key();
+        transaction.watch(() -> isIntact(key));
+        if (!isWriteScheduled) {
+            isWriteScheduled = true;
+            // The second step runs after the actions of other features, which have more need to be sent with the commit
+            transaction.beforeCommit(
+                    () -> transaction.beforeCommit(() -> statements.runLast(this::takeRemainingStatements)));
+        }
+    }
+
+    private List<NewMessage> takeUnwritten() {
+        if (delay != null) {
+            delay.end();
+            delay = null;
+        }
+        List<NewMessage> taken = List.copyOf(unwritten);
+        unwritten.clear();
+        unwrittenBytes = 0;
+        return taken;
+    }
+
+    private void writeNow() {
+        List<NewMessage> messages = takeUnwritten();
+        if (!messages.isEmpty()) {
+            inserts.outbox().translateErrors(() -> statements.runInside(jdbc -> insert(jdbc, messages)));
+        }
+    }
+
+    @Override
+    public void run(Connection connection) throws SQLException {
+        List<NewMessage> messages = takeUnwritten();
+        Database.runOn(connection, jdbc -> insert(jdbc, messages));
+    }
+
+    @Override
+    public void discard() {
+        takeUnwritten();
+    }
+
+    private boolean insert(Session jdbc, List<NewMessage> messages) {
+        List<String> addresses = dialect.insertOwnRows(jdbc, inserts.insertIntoLog(dialect, messages));
+        unstamped.add(new WrittenRows(
+                messages.stream().map(message -> message.row().key()).toList(), addresses));
+        inserts.insertIntoOutbox(dialect, messages).ifPresent(insert -> jdbc.update(insert.text(), insert.values()));
+        return true;
+    }
+
+    /** Whether the database has not rolled back the transaction since this message was published. */
+    private boolean isIntact(String key) {
+        if (unwritten.stream().anyMatch(message -> message.row().key().equals(key))) {
+            return true;
+        }
+        writeNow();
+        // The update shows whether the rows are still there, so the check usually needs no statement of its own
+        int rows = unstamped.stream().mapToInt(written -> written.keys().size()).sum();
+        List<Sql> updates = takeTimestampUpdates();
+        return statements.runInside(jdbc -> {
+            int updated = updates.stream()
+                    .mapToInt(update -> jdbc.update(update.text(), update.values()))
+                    .sum();
+            return rows > 0 && updated == rows
+                    || !jdbc.queryForList("select id from " + inserts.log() + " where id = ?", key)
+                            .isEmpty();
+        });
+    }
+
+    private List<Sql> takeRemainingStatements() {
+        isWriteScheduled = false;
+        List<NewMessage> messages = takeUnwritten();
+        List<Sql> remaining = takeTimestampUpdates();
+        remaining.addAll(messages.isEmpty() ? List.of() : inserts.insertAll(dialect, messages));
+        return remaining;
+    }
+
+    private List<Sql> takeTimestampUpdates() {
+        List<String> keys =
+                unstamped.stream().flatMap(written -> written.keys().stream()).toList();
+        List<String> addresses = unstamped.stream()
+                .flatMap(written -> written.addresses().stream())
+                .toList();
+        unstamped.clear();
+        List<Sql> updates = new ArrayList<>();
+        for (int from = 0; from < keys.size(); from += MAX_MESSAGES_PER_INSERT) {
+            int to = Math.min(keys.size(), from + MAX_MESSAGES_PER_INSERT);
+            updates.addAll(dialect.updateOwnRows(
+                    inserts.log(),
+                    new Sql("committed_at = ").add(dialect.statementTime()),
+                    keys.subList(from, to),
+                    addresses.isEmpty() ? addresses : addresses.subList(from, to)));
+        }
+        return updates;
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+        discard();
+        if (status != STATUS_ROLLED_BACK) {
+            callbacksByTopic.values().forEach(Runnable::run);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.coordination.jdbc.internal.transaction;
+
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.RollbackBehavior;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Lets a write wait for the commit, so that both share a round trip.
+ *
+ * <p>Meanwhile the application may set a savepoint or roll back to one, through JDBC or SQL and without Spring's
+ * knowledge. So the connection behind HikariCP's handle is replaced by a proxy, which runs the write before any call
+ * that could do so. With other pools, a write cannot be delayed.
+ */
+public final class DelayedWrite implements InvocationHandler {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+    private static final String HANDLE_CLASS = "com.zaxxer.hikari.pool.ProxyConnection";
+
+    /** One statement that neither sets a savepoint nor ends the transaction or a part of it. */
+    private static final Pattern DATA_STATEMENT =
+            Pattern.compile("(?i)\\s*+(select|insert|update|delete|merge|with)\\b[^;]*+");
+
+    private static final Set<String> TRANSACTION_METHODS = Set.of(
+            "createStatement",
+            "prepareStatement",
+            "prepareCall",
+            "setSavepoint",
+            "releaseSavepoint",
+            "commit",
+            "setAutoCommit");
+
+    private record HandleFields(Field delegate, Field openStatements) {}
+
+    private static final ClassValue<Optional<HandleFields>> FIELDS = new ClassValue<>() {
+        @Override
+        protected Optional<HandleFields> computeValue(Class<?> type) {
+            Class<?> handle = type.getSuperclass();
+            Field delegate = handle != null && handle.getName().equals(HANDLE_CLASS)
+                    ? ReflectionUtils.findField(handle, "delegate", Connection.class)
+                    : null;
+            Field statements = delegate == null ? null : ReflectionUtils.findField(type, "openStatements");
+            return delegate != null
+                            && statements != null
+                            && delegate.trySetAccessible()
+                            && statements.trySetAccessible()
+                    ? Optional.of(new HandleFields(delegate, statements))
+                    : Optional.empty();
+        }
+    };
+
+    /** The write that waits. At most one of its methods is called. */
+    public interface Write {
+
+        /** Runs the write on the given connection. */
+        void run(Connection connection) throws SQLException;
+
+        /** The application is rolling back to a time before the write. */
+        void discard();
+    }
+
+    private final Connection handle;
+    private final Field delegateField;
+    private final Connection target;
+    private final Connection proxy;
+    private final Dialect dialect;
+    private final Write write;
+
+    private DelayedWrite(Connection handle, Field delegateField, Write write)
+            throws IllegalAccessException, SQLException {
+        this.handle = handle;
+        this.delegateField = delegateField;
+        this.target = (Connection) delegateField.get(handle);
+        this.dialect = Dialect.of(handle);
+        this.write = write;
+        this.proxy = (Connection)
+                Proxy.newProxyInstance(DelayedWrite.class.getClassLoader(), new Class<?>[] {Connection.class}, this);
+    }
+
+    /** Returns null if the caller must write at once. */
+    public static @Nullable DelayedWrite tryBegin(TransactionConnection connection, Write write) {
+        Connection handle = DataSourceUtils.getTargetConnection(connection.get());
+        try {
+            HandleFields fields = FIELDS.get(handle.getClass()).orElse(null);
+            // A statement that is open already does not pass the proxy
+            if (fields == null || !((List<?>) fields.openStatements().get(handle)).isEmpty()) {
+                return null;
+            }
+            DelayedWrite delayed = new DelayedWrite(handle, fields.delegate(), write);
+            fields.delegate().set(handle, delayed.proxy);
+            return delayed;
+        } catch (IllegalAccessException | SQLException | RuntimeException | LinkageError unsupported) {
+            log.debug("A write cannot be delayed until the commit on this connection", unsupported);
+            return null;
+        }
+    }
+
+    /** Stops observing the connection, without calling the write. Idempotent. */
+    @SuppressWarnings("ReferenceEquality") // The pool replaces the connection of a handle that is closed
+    public void end() {
+        if (ReflectionUtils.getField(delegateField, handle) == proxy) {
+            ReflectionUtils.setField(delegateField, handle, target);
+        }
+    }
+
+    @Override
+    public @Nullable Object invoke(Object self, Method method, @Nullable Object @Nullable [] arguments)
+            throws Throwable {
+        if (method.getName().equals("rollback")) {
+            // Any savepoint is older than the write, because setting one would have run it
+            end();
+            write.discard();
+        } else if (TRANSACTION_METHODS.contains(method.getName()) && !mayOvertake(method, arguments)) {
+            end();
+            if (dialect.abortsAfterFailure() && RollbackBehavior.of(handle).isAborted(handle, false)) {
+                write.discard();
+            } else {
+                write.run(handle);
+            }
+        }
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException failure) {
+            throw failure.getCause();
+        }
+    }
+
+    /** On other databases, any statement may cause a deadlock that rolls back the transaction and begins a new one. */
+    private boolean mayOvertake(Method method, @Nullable Object @Nullable [] arguments) {
+        return dialect.abortsAfterFailure()
+                && method.getName().equals("prepareStatement")
+                && arguments != null
+                && arguments[0] instanceof String sql
+                && DATA_STATEMENT.matcher(sql).matches();
+    }
+}
