@@ -4,6 +4,7 @@ import io.coordination.Internal;
 import io.coordination.causal.Inbox;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 
 /**
  * The pending work of listeners that run once per application. A delivery is a row that records the key of a message
@@ -24,6 +25,22 @@ public interface Deliveries {
      * Runs the callback in one transaction, which may be retried. The transactions of one listener run sequentially.
      */
     <T> T runExclusively(ListenerName listener, Function<KeyTransaction, T> callback);
+
+    /**
+     * Calls {@link TopicLog#assignPositions} and then {@link #runExclusively}. They are separate transactions, but may
+     * share a round trip.
+     *
+     * @param onAssigned receives the number of messages as soon as their positions are committed. Must not block
+     */
+    default <T> T assignPositionsAndRunExclusively(
+            TopicLog log,
+            ListenerName listener,
+            int maximum,
+            IntConsumer onAssigned,
+            Function<KeyTransaction, T> callback) {
+        onAssigned.accept(log.assignPositions(listener.topic(), maximum));
+        return runExclusively(listener, callback);
+    }
 
     /**
      * Handles a message and deletes its delivery in one transaction.

@@ -210,6 +210,16 @@ final class Dispatcher {
         return pollInFlight;
     }
 
+    /** Like {@link #nextPoll}, for new messages that are about to appear. Returns null if any work is in progress. */
+    @Nullable
+    Poll nextPollIfIdle(long now) {
+        if (!isIdle() || isolation != Isolation.NONE || keysToClaim() == 0 || earliestPollAt > now) {
+            return null;
+        }
+        wake(now);
+        return nextPoll(now);
+    }
+
     void onPollCompleted(Poll.Result result, long now) {
         Poll poll = Objects.requireNonNull(pollInFlight);
         pollInFlight = null;

@@ -5,6 +5,7 @@ import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.Retention.Registration;
 import io.coordination.runtime.SerialTask;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -27,6 +28,11 @@ final class DurableTopic {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
     private static final int PAGE_SIZE = 512;
 
+    /** When messages arrive faster than one per round trip, a pause lets more of them share a transaction and its flush. */
+    private static final long PAUSE_PER_MESSAGE_NANOS = Duration.ofMillis(2).toNanos();
+
+    private static final long MAX_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+
     final String name;
     final List<LogListener> listeners = new CopyOnWriteArrayList<>();
 
@@ -42,6 +48,9 @@ final class DurableTopic {
 
     private volatile boolean isRegistered;
     private volatile long deleteUpTo;
+
+    /** Accessed only by {@link #sequenceTask}. */
+    private long nextAssignmentAt = Long.MIN_VALUE;
 
     DurableTopic(String name, DurableContext context, LogLinks links, Executor executor) {
         this.name = name;
@@ -69,13 +78,30 @@ final class DurableTopic {
     }
 
     private void assignPositions() {
-        int count = store.log().assignPositions(name, PAGE_SIZE);
+        long now = context.time().nanos();
+        if (now < nextAssignmentAt) {
+            sequenceTask.requestAfter(Duration.ofNanos(nextAssignmentAt - now));
+            return;
+        }
+        for (LogListener listener : listeners) {
+            if (listener instanceof SharedListener<?> shared
+                    && shared.tryAssignPositionsAndPoll(PAGE_SIZE, count -> onAssigned(count, shared))) {
+                return;
+            }
+        }
+        onAssigned(store.log().assignPositions(name, PAGE_SIZE), null);
+    }
+
+    /** @param polling the listener that needs no wake-up */
+    private void onAssigned(int count, @Nullable LogListener polling) {
         if (count > 0) {
-            wake();
+            listeners.stream().filter(listener -> !listener.equals(polling)).forEach(LogListener::wake);
             links.notifyOtherInstances(name);
         }
         if (count == PAGE_SIZE) {
             sequenceTask.request();
+        } else if (count > 1) {
+            nextAssignmentAt = context.time().nanos() + Math.min(MAX_PAUSE_NANOS, count * PAUSE_PER_MESSAGE_NANOS);
         }
     }
 

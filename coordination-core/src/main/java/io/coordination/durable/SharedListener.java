@@ -16,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +122,10 @@ final class SharedListener<T> implements LogListener {
         }
         Poll poll = dispatcher.nextPoll(now);
         if (poll != null) {
-            submit(pollExecutor, () -> executePoll(poll), dispatcher::onPollFailed);
+            submit(
+                    pollExecutor,
+                    () -> executePoll(poll, callback -> deliveries.runExclusively(invoker.name, callback)),
+                    dispatcher::onPollFailed);
         }
         if (dispatcher.isFinished()) {
             CompletableFuture<@Nullable Void> completion = finished;
@@ -140,20 +145,34 @@ final class SharedListener<T> implements LogListener {
         });
     }
 
-    private void executePoll(Poll poll) {
+    /**
+     * If this listener is idle, assigns positions and polls in one step, which saves a round trip. Blocks.
+     *
+     * @return false if the caller must assign the positions, because the listener is busy or the step has failed
+     */
+    boolean tryAssignPositionsAndPoll(int maximum, IntConsumer onAssigned) {
+        Poll poll = isRegistered ? stepper.<@Nullable Poll>take(dispatcher::nextPollIfIdle) : null;
+        return poll != null
+                && executePoll(
+                        poll,
+                        callback -> deliveries.assignPositionsAndRunExclusively(
+                                context.store().log(), invoker.name, maximum, onAssigned, callback));
+    }
+
+    /** Returns whether the poll has succeeded. */
+    private boolean executePoll(Poll poll, Function<Function<KeyTransaction, Poll.Result>, Poll.Result> inTransaction) {
         Poll.Result result;
         try {
             LogEntry blocking = entryNeedingTypes.getAndSet(null);
             if (blocking != null) {
                 invoker.refreshTypesFor(blocking);
             }
-            result = deliveries.runExclusively(
-                    invoker.name, transaction -> KeyAssignment.execute(poll, transaction, this::resolveKey));
+            result = inTransaction.apply(transaction -> KeyAssignment.execute(poll, transaction, this::resolveKey));
             pollOutage.onSuccess();
         } catch (RuntimeException | Error failure) {
             pollOutage.onFailure(failure, context.time().nanos());
             stepper.act(dispatcher::onPollFailed);
-            return;
+            return false;
         }
         stepper.act(now -> {
             dispatcher.onPollCompleted(result, now);
@@ -161,6 +180,7 @@ final class SharedListener<T> implements LogListener {
                 dispatcher.wake(now);
             }
         });
+        return true;
     }
 
     /**
@@ -209,8 +229,15 @@ final class SharedListener<T> implements LogListener {
                 .with(entry.id().sender().toString(), entry.id().number());
     }
 
-    private void run(Call call) {
-        stepper.act(executeCall(call));
+    /** Continues with the next call on the same thread, because waking another one takes longer than many calls. */
+    private void run(Call first) {
+        for (Call call = first; call != null; ) {
+            LongConsumer report = executeCall(call);
+            call = stepper.<@Nullable Call>take(now -> {
+                report.accept(now);
+                return dispatcher.nextCall(now);
+            });
+        }
     }
 
     /** Returns the step that reports the outcome to the dispatcher. */

@@ -1,6 +1,7 @@
 package io.coordination.benchmarks.listeners;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.SchedulerBuilder;
 import com.github.kagkarlsson.scheduler.task.Task;
 import com.github.kagkarlsson.scheduler.task.TaskInstance;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
@@ -63,10 +64,13 @@ public final class DbScheduler<T> {
                             handler.accept(instance.getData());
                             execution.remove();
                         }));
-        scheduler = Scheduler.create(dataSource, task)
-                .threads(threads)
-                .pollUsingLockAndFetch(1.0, 4.0)
+        SchedulerBuilder builder = Scheduler.create(dataSource, task).threads(threads);
+        // On MariaDB, db-scheduler refuses its faster strategy
+        scheduler = (isMariaDb
+                        ? builder.pollUsingFetchAndLockOnExecute(1.0, 4.0)
+                        : builder.pollUsingLockAndFetch(1.0, 4.0))
                 .build();
+
         scheduler.start();
     }
 

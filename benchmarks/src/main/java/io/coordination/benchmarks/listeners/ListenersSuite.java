@@ -34,7 +34,9 @@ public final class ListenersSuite {
     /** The number of orders per handler thread and per second of an iteration. */
     private static final int ORDERS_PER_THREAD_SECOND = 100;
 
-    private static final int WARM_UP_TRIALS = 5;
+    /** The JIT compiler needs one of the cores for about this many trials. */
+    private static final int WARM_UP_TRIALS = 25;
+
     private static final int SMALL_KEY_COUNT = 20;
 
     /** The number of iterations per round, shared by all rows of the latency table. */
@@ -115,7 +117,9 @@ public final class ListenersSuite {
                         + " uses its JDBC registry, `@ApplicationModuleListener` and `completion-mode:"
                         + " delete`. It records completion in separate transactions, so a call can be"
                         + " repeated after a crash. Its backlog is held in memory.",
-                "db-scheduler " + Machine.version(Scheduler.class) + " uses `pollUsingLockAndFetch(1.0, 4.0)`."
+                "db-scheduler " + Machine.version(Scheduler.class)
+                        + " uses `pollUsingLockAndFetch(1.0, 4.0)`, and on MariaDB, which it supports only so,"
+                        + " `pollUsingFetchAndLockOnExecute(1.0, 4.0)`."
                         + " The publisher schedules a task in its transaction, and calls"
                         + " `triggerCheckForDueExecutions` after the commit."
                         + " The task deletes its row in the handler's transaction.",
@@ -124,8 +128,10 @@ public final class ListenersSuite {
     }
 
     private void warmUp() throws InterruptedException, ExecutionException {
-        for (Shop shop : shops.values()) {
-            Shop.Rates unused = shop.publishAndHandle(Handler.READ_AND_INSERT, WARM_UP_TRIALS * orders);
+        for (Map.Entry<String, Shop> entry : shops.entrySet()) {
+            // Most of the code is the same for both databases
+            int trials = entry.getKey().startsWith(Store.POSTGRESQL.label()) ? WARM_UP_TRIALS : WARM_UP_TRIALS / 5;
+            Shop.Rates unused = entry.getValue().publishAndHandle(Handler.READ_AND_INSERT, trials * orders);
         }
         verifyShops();
     }

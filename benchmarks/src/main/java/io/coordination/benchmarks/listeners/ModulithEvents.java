@@ -29,6 +29,6 @@ class ModulithEvents implements OrderDelivery {
 
     @Override
     public boolean hasStoredMessages() {
-        return !jdbc.queryForList("select 1 from event_publication limit 1").isEmpty();
+        return !jdbc.queryForList("select 1 from EVENT_PUBLICATION limit 1").isEmpty();
     }
 }

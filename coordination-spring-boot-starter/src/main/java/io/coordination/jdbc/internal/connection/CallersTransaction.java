@@ -1,8 +1,10 @@
 package io.coordination.jdbc.internal.connection;
 
+import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.LastStatement;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import java.sql.Connection;
@@ -29,14 +31,6 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
  * exceptions propagate to the caller.
  */
 public final class CallersTransaction {
-
-    /**
-     * When PostgreSQL plans a statement. A plan that is cached while a table is small would keep scanning that table.
-     */
-    public enum Planning {
-        CACHED,
-        EACH_TIME
-    }
 
     private final DataSource dataSource;
     private final Database database;
@@ -137,21 +131,21 @@ public final class CallersTransaction {
      *
      * @param wrapper runs the statement and the commit, or throws
      */
-    public boolean sendWithCommit(Sql statement, Planning planning, Consumer<Runnable> wrapper) {
+    public boolean sendWithCommit(Sql statement, Consumer<Runnable> wrapper) {
         return runInside(jdbc -> jdbc.dialect().canPipeline(jdbc))
                 && require()
-                        .commitWith(
-                                () -> wrapper.accept(() -> runInside(jdbc -> runAndCommit(jdbc, statement, planning))));
+                        .commitWith(() -> wrapper.accept(() -> runInside(
+                                jdbc -> execute(jdbc, new Sql("").add(statement).add("; commit")))));
     }
 
     /**
      * Runs the last statements of the transaction, if possible in one round trip with its commit. Must be called from
      * an action {@linkplain ThreadTransaction#beforeCommit before the commit}.
+     *
+     * @param joinWithCommit see {@link Dialect#joinWithCommit}
      */
-    public void runLast(Supplier<List<Sql>> statements) {
-        Function<List<Sql>, Sql> joinWithCommit = runInside(
-                        jdbc -> Optional.ofNullable(jdbc.dialect().joinWithCommit(jdbc)))
-                .orElse(null);
+    public void runLast(Supplier<List<Sql>> statements, @Nullable Function<List<Sql>, Sql> joinWithCommit) {
+
         if (joinWithCommit == null || !require().commitWith(() -> commitWith(statements.get(), joinWithCommit))) {
             List<Sql> remaining = statements.get();
             runInside(jdbc -> {
@@ -165,20 +159,13 @@ public final class CallersTransaction {
     /** Sets no network timeout, because the application's own commit has none either. */
     private void commitWith(List<Sql> statements, Function<List<Sql>, Sql> joinWithCommit) {
         if (!statements.isEmpty()) {
-            Sql joined = joinWithCommit.apply(statements);
-            new JdbcTemplate(dataSource, true).execute(joined.text(), (PreparedStatement statement) -> {
-                new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
-                return statement.execute();
-            });
+            execute(new JdbcTemplate(dataSource, true), joinWithCommit.apply(statements));
         }
     }
 
-    private static boolean runAndCommit(Session jdbc, Sql statement, Planning planning) {
-        return Boolean.TRUE.equals(jdbc.execute(statement.text() + "; commit", (PreparedStatement pipelined) -> {
-            if (planning == Planning.EACH_TIME) {
-                jdbc.dialect().forceReplanning(pipelined);
-            }
-            new ArgumentPreparedStatementSetter(statement.values()).setValues(pipelined);
+    private static boolean execute(JdbcTemplate jdbc, Sql statements) {
+        return Boolean.TRUE.equals(jdbc.execute(statements.text(), (PreparedStatement pipelined) -> {
+            new ArgumentPreparedStatementSetter(statements.values()).setValues(pipelined);
             return pipelined.execute();
         }));
     }
@@ -187,16 +174,50 @@ public final class CallersTransaction {
      * Like {@link #sendWithCommit}, for an update or delete that must change the given number of rows. Otherwise the
      * transaction is rolled back with the given exception.
      */
-    public boolean requireWithCommit(Sql change, Planning planning, int rows, Supplier<RuntimeException> failure) {
+    public boolean requireWithCommit(Sql change, int rows, Supplier<RuntimeException> failure) {
         Sql checked = runInside(jdbc -> Optional.ofNullable(jdbc.dialect().failUnlessChanged(change, rows)))
                 .orElse(null);
-        return checked != null
-                && sendWithCommit(checked, planning, commit -> {
-                    try {
-                        commit.run();
-                    } catch (RuntimeException refusal) {
-                        throw SqlErrors.isDivisionByZero(refusal) ? failure.get() : refusal;
-                    }
-                });
+        return checked != null && sendWithCommit(checked, commit -> runExplained(commit, failure));
+    }
+
+    /**
+     * Deletes one row, if possible in one round trip with the commit. If the row is missing, this call or the commit
+     * throws the given exception.
+     */
+    public void deleteRowLast(Session jdbc, Sql delete, Supplier<RuntimeException> failure) {
+        Dialect dialect = jdbc.dialect();
+        Runnable deleteAlone = () -> {
+            if (runInside(last -> dialect.updateInCallersTransaction(last, delete)) != 1) {
+                throw failure.get();
+            }
+        };
+        Sql checked = dialect.failUnlessChanged(delete, 1);
+        Function<List<Sql>, Sql> joinWithCommit = dialect.joinWithCommit(jdbc);
+        boolean isScheduled = checked != null
+                && joinWithCommit != null
+                && (dialect.abortsAfterFailure()
+                        ? require()
+                                .commitWith(() -> runExplained(
+                                        () -> runInside(last ->
+                                                execute(last, joinWithCommit.apply(dialect.usingIndexes(checked)))),
+                                        failure))
+                        : require()
+                                .commitWithCheck(
+                                        new LastStatement(checked, refusal -> explain(refusal, failure), deleteAlone)));
+        if (!isScheduled) {
+            deleteAlone.run();
+        }
+    }
+
+    private static void runExplained(Runnable commit, Supplier<RuntimeException> failure) {
+        try {
+            commit.run();
+        } catch (RuntimeException refusal) {
+            throw explain(refusal, failure);
+        }
+    }
+
+    private static RuntimeException explain(RuntimeException refusal, Supplier<RuntimeException> failure) {
+        return SqlErrors.isDivisionByZero(refusal) ? failure.get() : refusal;
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.ResultSetExtractor;
@@ -30,6 +31,8 @@ public final class Statements {
     private final Session jdbc;
     private final boolean isPipelined;
     private final List<PendingStatement> pending = new ArrayList<>();
+
+    private final List<Runnable> afterSend = new ArrayList<>();
 
     /** Statements that are prepended to each round trip outside a transaction. */
     private List<String> settings = List.of();
@@ -67,6 +70,20 @@ public final class Statements {
         T result = body.apply(statements);
         statements.send();
         return result;
+    }
+
+    /** Asks the session about its connection, without sending the pending statements. */
+    public <T extends @Nullable Object> T ask(Function<Session, T> question) {
+        return question.apply(jdbc);
+    }
+
+    /** Runs the action once the statements so far have succeeded. */
+    public void whenSent(Runnable action) {
+        if (pending.isEmpty()) {
+            action.run();
+        } else {
+            afterSend.add(action);
+        }
     }
 
     /** Sends the pending statements, and returns the session for a query whose result is needed at once. */
@@ -130,10 +147,16 @@ public final class Statements {
             new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
             boolean hasRows = statement.execute();
             for (int i = 0; i < batch.size(); i++) {
-                readResult(statement, i == 0 ? hasRows : statement.getMoreResults(), batch.get(i));
+                hasRows = i == 0 ? hasRows : statement.getMoreResults();
+                readResult(statement, hasRows, batch.get(i));
+                if (hasRows && dialect.endsWithUpdateCount(batch.get(i).sql())) {
+                    statement.getMoreResults();
+                }
             }
             return batch;
         });
+        afterSend.forEach(Runnable::run);
+        afterSend.clear();
     }
 
     private static void readResult(Statement statement, boolean hasRows, PendingStatement target) throws SQLException {

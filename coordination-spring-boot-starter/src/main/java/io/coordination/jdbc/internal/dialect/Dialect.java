@@ -10,7 +10,6 @@ import io.coordination.jdbc.internal.sql.TakeRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
@@ -230,6 +229,11 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return canPipeline(jdbc);
     }
 
+    /** Whether a query returns an update count after its rows. */
+    default boolean endsWithUpdateCount(Sql query) {
+        return false;
+    }
+
     /** Returns the statements that precede the library's short statements and apply settings until the commit. */
     default List<String> settingStatements(Commit commit) {
         return List.of();
@@ -258,7 +262,8 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
      * head. The statement returns the number of messages, or no row if there are none. Returns null if this database
      * needs several statements.
      */
-    default @Nullable Sql assignPositionsSql(String log, String cursors, String headId, Sql firstIds) {
+    default @Nullable Sql assignPositionsSql(
+            JdbcOperations jdbc, String log, String cursors, String headId, Sql firstIds) {
         return null;
     }
 
@@ -311,10 +316,30 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
                 .add(" where " + alias + ".id is not null");
     }
 
+    /** Whether an index scan visits each deleted row again and again, while any transaction has an older snapshot. */
+    default boolean scansDeadRows() {
+        return false;
+    }
+
+    /**
+     * Returns a query for a time, and for a transaction that is later than all that have read {@link #statementTime}
+     * before. Only for a database that {@linkplain #scansDeadRows scans dead rows}.
+     */
+    default String writeHorizonQuery() {
+        throw new UnsupportedOperationException();
+    }
+
+    /** Returns a condition that all transactions up to that of {@link #writeHorizonQuery} have ended. */
+    default Sql hasPassedWriteHorizon(long transaction) {
+        throw new UnsupportedOperationException();
+    }
+
     // ---- the caller's transaction
 
-    /** Makes the database plan a statement for the current size of its table, instead of using a cached plan. */
-    default void forceReplanning(PreparedStatement statement) throws SQLException {}
+    /** Surrounds a statement with settings that keep it from scanning its table, as a plan for a small table would. */
+    default List<Sql> usingIndexes(Sql statement) {
+        return List.of(statement);
+    }
 
     /** Returns a statement that runs a change, and divides by zero unless it has changed this number of rows. Returns null if the database has none. */
     default @Nullable Sql failUnlessChanged(Sql change, int rows) {
@@ -360,7 +385,13 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return "";
     }
 
-    /** Runs an insert, and returns the number of its rows if all keys were new, and otherwise a smaller number. */
+    /** Returns the suffix that makes an insert update these columns of an existing id. Only for {@link #scansDeadRows}. */
+    default String replaceDuplicateClause(List<String> columns) {
+        throw new UnsupportedOperationException();
+    }
+
+    /**
+     * Runs an insert, and returns the number of its rows if all keys were new, and otherwise a smaller number. */
     default int insertIfAbsent(JdbcOperations jdbc, Sql insert) {
         try {
             return jdbc.update(insert.text() + ignoreDuplicateClause(), insert.values());

@@ -103,14 +103,45 @@ record MySqlDialect() implements Dialect {
                 MULTI_STATEMENT_CONNECTIONS.contains(DriverTransactionStatus.unwrap(connection))));
     }
 
-    /** Only MariaDB has compound statements outside procedures. The comment keeps its driver from preparing one on the server. */
     @Override
     public @Nullable Function<List<Sql>, Sql> joinWithCommit(JdbcOperations jdbc) {
-        return jdbc.execute(RollbackBehavior::of) == RollbackBehavior.MARIADB
-                ? statements -> new Sql("/*client prepare*/ begin not atomic ")
-                        .addEach(statements, "; ", sql -> sql)
-                        .add("; commit; end")
-                : null;
+        return MariaDbBlock.isSupported(jdbc) ? MariaDbBlock::withCommit : null;
+    }
+
+    /** Only for a delete, and only within a {@link MariaDbBlock}. */
+    @Override
+    public Sql failUnlessChanged(Sql change, int rows) {
+        return new Sql("")
+                .add(change)
+                .add(
+                        "; if row_count() <> " + rows
+                                + " then signal sqlstate '22012' set message_text = 'The row was deleted by another transaction'; end if");
+    }
+
+    /** A cursor reads without locks, whereas the subquery of an update would wait for the rows of open publishers. */
+    @Override
+    public @Nullable Sql assignPositionsSql(
+            JdbcOperations jdbc, String log, String cursors, String headId, Sql firstIds) {
+        if (!MariaDbBlock.isSupported(jdbc)) {
+            return null;
+        }
+        return MariaDbBlock.of(List.of(
+                new Sql("declare head_position, assigned bigint default 0"),
+                new Sql("select max(log_position) into head_position from " + cursors + " where id = ?", headId),
+                new Sql("if head_position is not null then for waiting in (")
+                        .add(firstIds)
+                        .add(") do set assigned = assigned + 1; update " + tableReferenceById(log)
+                                + " set log_position = head_position + assigned where id = waiting.id; end for")
+                        .add(
+                                "; update " + cursors
+                                        + " set log_position = head_position + assigned where id = ?; end if",
+                                headId),
+                new Sql("select assigned")));
+    }
+
+    @Override
+    public boolean endsWithUpdateCount(Sql query) {
+        return MariaDbBlock.isBlock(query);
     }
 
     /** Under {@code SERIALIZABLE}, each read would wait for the rows of open publishers. */

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -245,8 +246,7 @@ public record PostgresDialect() implements Dialect {
                 mapper);
     }
 
-    @Override
-    public void forceReplanning(PreparedStatement statement) throws SQLException {
+    private static void forceReplanning(PreparedStatement statement) throws SQLException {
         if (HAS_DRIVER && statement.isWrapperFor(PGStatement.class)) {
             statement.unwrap(PGStatement.class).setPrepareThreshold(0);
         }
@@ -259,9 +259,34 @@ public record PostgresDialect() implements Dialect {
                 .add(" returning 1) select 1 / cast(count(*) = " + rows + " as integer) from changed");
     }
 
+    /** The transaction gets its id before it reads the clock, which {@link #writeHorizonQuery} relies on. */
     @Override
     public Sql statementTime() {
-        return new Sql("(select " + now() + ")");
+        return new Sql("(select " + now() + " from txid_current())");
+    }
+
+    @Override
+    public boolean scansDeadRows() {
+        return true;
+    }
+
+    @Override
+    public String writeHorizonQuery() {
+        return "select cast(extract(epoch from transaction_timestamp()) * 1000000 as bigint), txid_current()";
+    }
+
+    @Override
+    public Sql hasPassedWriteHorizon(long transaction) {
+        return new Sql(
+                "(txid_snapshot_xmin(txid_current_snapshot()) > ? or txid_snapshot_xmax(txid_current_snapshot()) < ?)",
+                transaction,
+                transaction);
+    }
+
+    @Override
+    public List<Sql> usingIndexes(Sql statement) {
+        return List.of(
+                new Sql("set local enable_seqscan = off"), statement, new Sql("set local enable_seqscan to default"));
     }
 
     @Override
@@ -295,7 +320,7 @@ public record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public Sql assignPositionsSql(String log, String cursors, String headId, Sql firstIds) {
+    public Sql assignPositionsSql(JdbcOperations jdbc, String log, String cursors, String headId, Sql firstIds) {
         return new Sql("with next as (select cast(array(")
                 .add(firstIds)
                 .add(
@@ -311,6 +336,9 @@ public record PostgresDialect() implements Dialect {
 
     @Override
     public Sql insertRows(List<List<Object>> rows, Sql furtherColumns) {
+        if (rows.size() == 1) {
+            return Dialect.super.insertRows(rows, furtherColumns);
+        }
         List<Integer> columns = IntStream.range(0, rows.get(0).size()).boxed().toList();
         return new Sql("select *")
                 .add(furtherColumns)
@@ -363,21 +391,24 @@ public record PostgresDialect() implements Dialect {
     /** Finds the rows by their physical addresses, because a scan of the table or of an index takes predicate locks. */
     @Override
     public List<Sql> updateOwnRows(String table, Sql assignment, List<String> ids, List<String> addresses) {
-        return List.of(
-                new Sql(
-                        "select set_config('coordination.seqscan', current_setting('enable_seqscan'), true), set_config('enable_seqscan', 'off', true)"),
-                new Sql("update " + table + " set ")
-                        .add(assignment)
-                        .add(" where ctid = any(cast(cast(? as text[]) as tid[])) and ", (Object)
-                                addresses.toArray(String[]::new))
-                        .add(in("id || ''", ids)),
-                new Sql("select set_config('enable_seqscan', current_setting('coordination.seqscan'), true)"));
+        return usingIndexes(new Sql("update " + table + " set ")
+                .add(assignment)
+                .add(" where ctid = any(cast(cast(? as text[]) as tid[])) and ", (Object)
+                        addresses.toArray(String[]::new))
+                .add(in("id || ''", ids)));
     }
 
     @Override
     public int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
         return query(jdbc, new Sql("").add(sql).add(" returning 1"), (row, index) -> index)
                 .size();
+    }
+
+    @Override
+    public String replaceDuplicateClause(List<String> columns) {
+        return columns.stream()
+                .map(column -> column + " = excluded." + column)
+                .collect(Collectors.joining(", ", " on conflict (id) do update set ", ""));
     }
 
     /** Ignores conflicts, because a failed statement would abort the transaction. */

@@ -1,12 +1,18 @@
 package io.coordination.jdbc.internal.dialect;
 
+import io.coordination.jdbc.internal.sql.Sql;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.ConnectionCallback;
 
 /** How each database shows that it has rolled back a transaction on its own. */
@@ -36,10 +42,16 @@ public enum RollbackBehavior {
     MARIADB {
         @Override
         public MarkerChecks leaveMarker(Connection connection) throws SQLException {
-            String rollbacks = countRollbacks(connection, inOneBlock(SET_SAVEPOINT, COUNT_ROLLBACKS));
+            String rollbacks = countRollbacks(
+                    connection,
+                    MariaDbBlock.of(List.of(new Sql(SET_SAVEPOINT), new Sql(COUNT_ROLLBACKS)))
+                            .text());
             return new MarkerChecks(
-                    savepointCheck(RELEASE_SAVEPOINT, rollbacks),
-                    savepointCheck(inOneBlock(RELEASE_SAVEPOINT, "commit"), rollbacks));
+                    savepointCheck(new Sql(RELEASE_SAVEPOINT), rollbacks),
+                    last -> savepointCheck(
+                            MariaDbBlock.withCommit(Stream.concat(Stream.of(new Sql(RELEASE_SAVEPOINT)), last.stream())
+                                    .toList()),
+                            rollbacks));
         }
     },
 
@@ -48,7 +60,7 @@ public enum RollbackBehavior {
         public MarkerChecks leaveMarker(Connection connection) throws SQLException {
             execute(connection, SET_SAVEPOINT);
             return new MarkerChecks(
-                    savepointCheck(RELEASE_SAVEPOINT, countRollbacks(connection, COUNT_ROLLBACKS)), null);
+                    savepointCheck(new Sql(RELEASE_SAVEPOINT), countRollbacks(connection, COUNT_ROLLBACKS)), null);
         }
     },
 
@@ -80,10 +92,10 @@ public enum RollbackBehavior {
     private static final String RELEASE_SAVEPOINT = "release " + SET_SAVEPOINT;
     private static final String COUNT_ROLLBACKS = "show session status like 'Handler_rollback'";
 
-    /** @param commitIfIntact checks and commits in one round trip, or null if the database cannot do that */
+    /** @param commitIfIntact checks, runs the given statements and commits in one round trip, or null if the database cannot do that */
     public record MarkerChecks(
             ConnectionCallback<TransactionState> check,
-            @Nullable ConnectionCallback<TransactionState> commitIfIntact) {}
+            @Nullable Function<List<Sql>, ConnectionCallback<TransactionState>> commitIfIntact) {}
 
     public static RollbackBehavior of(Connection connection) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
@@ -113,7 +125,7 @@ public enum RollbackBehavior {
      * A statement such as {@code truncate} commits the transaction, which also removes the savepoint. So a missing
      * savepoint counts only if the session has rolled something back since.
      */
-    private static ConnectionCallback<TransactionState> savepointCheck(String release, String rollbacksBefore) {
+    private static ConnectionCallback<TransactionState> savepointCheck(Sql release, String rollbacksBefore) {
         return connection -> {
             try {
                 execute(connection, release);
@@ -129,10 +141,6 @@ public enum RollbackBehavior {
         };
     }
 
-    private static String inOneBlock(String first, String second) {
-        return "begin not atomic " + first + "; " + second + "; end";
-    }
-
     private static String countRollbacks(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
@@ -145,6 +153,18 @@ public enum RollbackBehavior {
     private static void execute(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
+        }
+    }
+
+    private static void execute(Connection connection, Sql sql) throws SQLException {
+        if (sql.values().length == 0) {
+            // MySQL cannot prepare the release of a savepoint
+            execute(connection, sql.text());
+            return;
+        }
+        try (PreparedStatement statement = connection.prepareStatement(sql.text())) {
+            new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
+            statement.execute();
         }
     }
 }

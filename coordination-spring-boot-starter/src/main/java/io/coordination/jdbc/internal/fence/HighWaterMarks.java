@@ -175,8 +175,7 @@ public final class HighWaterMarks {
                 update.id(),
                 update.number());
         transaction.require().beforeCommit(() -> {
-            transaction.requireWithCommit(
-                    confirmation, CallersTransaction.Planning.CACHED, 1, () -> new TransactionAbortedException(""));
+            transaction.requireWithCommit(confirmation, 1, () -> new TransactionAbortedException(""));
         });
     }
 

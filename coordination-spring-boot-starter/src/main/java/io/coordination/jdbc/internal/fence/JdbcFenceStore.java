@@ -212,7 +212,7 @@ public final class JdbcFenceStore implements FenceStore {
             Sql confirmation = rows.confirmation(raised);
             Lease first = raised.get(0);
             Supplier<RuntimeException> failure = () -> new StaleTokenException(first.resource(), first.token());
-            if (!statements.requireWithCommit(confirmation, CallersTransaction.Planning.CACHED, raised.size(), failure)
+            if (!statements.requireWithCommit(confirmation, raised.size(), failure)
                     && statements.runInside(jdbc -> jdbc.update(confirmation.text(), confirmation.values()))
                             != raised.size()) {
                 throw failure.get();

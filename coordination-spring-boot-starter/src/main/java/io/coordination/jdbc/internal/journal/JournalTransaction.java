@@ -76,7 +76,7 @@ public final class JournalTransaction implements Journal.Transaction {
     public boolean endWithCommit(End end, Consumer<Commit> onSent) {
         transaction.watch();
         Sql insert = statements.runInside(jdbc -> inserts.buildEndInsert(jdbc, end));
-        return statements.sendWithCommit(insert, CallersTransaction.Planning.CACHED, commit -> {
+        return statements.sendWithCommit(insert, commit -> {
             Commit result = Commit.UNANSWERED;
             try {
                 commit.run();

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.springframework.util.ConcurrentLruCache;
 import org.springframework.util.StringUtils;
 
 /**
@@ -57,6 +58,11 @@ public final class DurableTables {
 
     public final HeadersColumn headers;
     final TableLocation location;
+    final ScanFloors floors = new ScanFloors(this);
+
+    /** The ids of topics and listeners, which each message needs. */
+    private final ConcurrentLruCache<List<String>, String> cachedIds =
+            new ConcurrentLruCache<>(1_024, parts -> id(parts.toArray(String[]::new)));
 
     private final TableSet tables;
     private final Database database;
@@ -105,7 +111,7 @@ public final class DurableTables {
      * position).
      */
     String topicId(String topic) {
-        return id(topic);
+        return cachedIds.get(List.of(topic));
     }
 
     String startId(String topic) {
@@ -117,7 +123,7 @@ public final class DurableTables {
      * instances.
      */
     String id(ListenerName listener, String node) {
-        return id(listener.topic(), listener.name(), node);
+        return cachedIds.get(List.of(listener.topic(), listener.name(), node));
     }
 
     String id(Cursor cursorKey) {

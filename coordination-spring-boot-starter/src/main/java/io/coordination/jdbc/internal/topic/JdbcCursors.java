@@ -27,7 +27,7 @@ public final class JdbcCursors implements Cursors {
     /**
      * A cursor with the state of its log and deliveries.
      *
-     * @param lowestPosition the lowest position in the log, which is 0 if a message has no position yet
+     * @param lowestPosition 0 if a message has no position yet
      */
     private record CursorRow(
             Cursor cursor, long now, long lowestPosition, long firstSequencedPosition, PendingWork pending) {}
@@ -45,35 +45,48 @@ public final class JdbcCursors implements Cursors {
                 .flatMap(listener -> Stream.of(tables.id(listener, node), tables.id(listener.topic(), "", node)))
                 .distinct()
                 .toList();
-        List<CursorRow> cursorRows = tables.runWithoutTransaction(statements -> {
+        record Result(Dialect dialect, List<CursorRow> rows) {}
+        Result result = tables.runWithoutTransaction(statements -> {
             Dialect dialect = statements.dialect;
             if (!ids.isEmpty()) {
                 statements.execute(new Sql("update " + dialect.tableReferenceById(tables.cursor) + " set seen_at = "
                                 + dialect.now() + " where ")
                         .add(dialect.in("id", ids)));
             }
-            return statements.query(selectCursors(dialect), JdbcCursors::mapCursorRow);
+            return new Result(dialect, statements.query(selectCursors(dialect), JdbcCursors::mapCursorRow));
         });
-        return groupByTopic(cursorRows);
+        if (!node.isEmpty()) {
+            tables.floors.maintain(
+                    result.dialect(),
+                    result.rows().stream()
+                            .map(CursorRow::cursor)
+                            .filter(cursor -> cursor.kind() == Kind.HEAD || cursor.kind() == Kind.ONCE)
+                            .mapToLong(Cursor::position)
+                            .sum());
+        }
+        return groupByTopic(result.rows());
     }
 
     /** Builds a single statement, so that a listener's cursor and its deliveries are read from the same snapshot. */
     private Sql selectCursors(Dialect dialect) {
-        String logPositionSubquery = "(select l.log_position from " + tables.log + " l where l.topic_id = c.id";
-        String firstRowClause = " order by l.topic_id, l.log_position" + dialect.limit(1) + "), ";
-        return new Sql(
-                "select c.kind, c.topic, c.listener, c.node, c.log_position, c.seen_at, " + dialect.now() + ", "
-                        + logPositionSubquery + firstRowClause + logPositionSubquery + " and l.log_position > 0"
-                        + firstRowClause
-                        + "(select d.log_position from " + tables.delivery
-                        + " d where d.listener_id = " + dialect.asAscii("c.id")
-                        + " order by d.listener_id, d.log_position" + dialect.limit(1)
-                        + "), "
-                        + "(select k.due_at from " + tables.key
-                        + " k where k.listener_id = c.id order by k.listener_id, k.due_at" + dialect.limit(1) + ")"
-                        + " from " + tables.cursor + " c where c.scope_id in (?, ?)",
-                tables.scope,
-                tables.pauseScope);
+        ScanFloors floors = tables.floors;
+        Sql id = new Sql("c.id");
+        String selectPosition = "(select l.log_position from " + tables.log + " l where l.topic_id = c.id";
+        return new Sql("select c.kind, c.topic, c.listener, c.node, c.log_position, c.seen_at, " + dialect.now() + ", ")
+                .add(selectPosition + " and l.log_position = 0")
+                .add(floors.fromTime(dialect, "l.committed_at", id))
+                .add(" order by l.topic_id, l.log_position, l.committed_at" + dialect.limit(1) + "), ")
+                .add(selectPosition + " and l.log_position > 0")
+                .add(floors.fromPosition(dialect, "l.log_position", id))
+                .add(" order by l.topic_id, l.log_position" + dialect.limit(1) + "), ")
+                .add("(select d.log_position from " + tables.delivery + " d where d.listener_id = "
+                        + dialect.asAscii("c.id"))
+                .add(floors.fromPosition(dialect, "d.log_position", id))
+                .add(" order by d.listener_id, d.log_position" + dialect.limit(1) + "), ")
+                .add("(select k.due_at from " + tables.key + " k where k.listener_id = c.id")
+                .add(floors.fromTime(dialect, "k.due_at", id))
+                .add(" order by k.listener_id, k.due_at" + dialect.limit(1) + ")")
+                .add(" from " + tables.cursor + " c where c.scope_id in (?, ?)", tables.scope, tables.pauseScope);
     }
 
     private static CursorRow mapCursorRow(ResultSet row, int index) throws SQLException {

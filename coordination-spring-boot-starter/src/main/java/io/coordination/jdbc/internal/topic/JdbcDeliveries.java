@@ -6,8 +6,10 @@ import io.coordination.durable.Deliveries;
 import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
+import io.coordination.durable.TopicLog;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.ListenerConnections;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.transaction.ListenerTransaction;
@@ -15,6 +17,8 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -56,6 +60,22 @@ public final class JdbcDeliveries implements Deliveries {
     }
 
     @Override
+    public <T> T assignPositionsAndRunExclusively(
+            TopicLog log,
+            ListenerName listener,
+            int maximum,
+            IntConsumer onAssigned,
+            Function<KeyTransaction, T> action) {
+        return tables.inTransaction(Commit.DURABLE, statements -> {
+            IntSupplier count = new Sequencer(tables).assignPositions(statements, listener.topic(), maximum);
+            statements.execute(new Sql("commit"));
+            statements.whenSent(() -> onAssigned.accept(count.getAsInt()));
+            statements.dialect.beginStatements(Commit.MAY_BE_LOST).forEach(sql -> statements.execute(new Sql(sql)));
+            return action.apply(new JdbcKeyTransaction(tables, statements, listener));
+        });
+    }
+
+    @Override
     public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
             throws Exception {
         return handleAndDelete(listener, timeout, call, prefix -> tables.deleteDeliverySql(prefix, listener, position));
@@ -83,19 +103,13 @@ public final class JdbcDeliveries implements Deliveries {
                                 requireTransaction(listener).watch();
                                 transaction.setTimeoutUntilCompletion(timeout.plus(COMMIT_ALLOWANCE));
                                 callListener.run();
-                                Sql delete = deleteInSchema.apply(requirePrefix(listener));
-                                boolean isOurs = transaction.requireWithCommit(
-                                                delete,
-                                                CallersTransaction.Planning.EACH_TIME,
-                                                1,
-                                                AlreadyHandledException::new)
-                                        || transaction.runInside(
-                                                        jdbc -> jdbc.dialect().updateInCallersTransaction(jdbc, delete))
-                                                == 1;
-                                if (!isOurs) {
-                                    status.setRollbackOnly();
-                                }
-                                return isOurs;
+                                return transaction.runInside(jdbc -> {
+                                    transaction.deleteRowLast(
+                                            jdbc,
+                                            deleteInSchema.apply(requirePrefix(jdbc, listener)),
+                                            AlreadyHandledException::new);
+                                    return true;
+                                });
                             });
         } catch (AlreadyHandledException rolledBack) {
             return false;
@@ -107,9 +121,9 @@ public final class JdbcDeliveries implements Deliveries {
     }
 
     /** In another database, the delivery would seem to be handled by another instance, and return forever. */
-    private String requirePrefix(ListenerName listener) {
-        return transaction.runInside(jdbc -> tables.location.requirePrefix(
-                jdbc, "The transaction of the listener \"" + listener.name() + "\" cannot record its message: "));
+    private String requirePrefix(Session jdbc, ListenerName listener) {
+        return tables.location.requirePrefix(
+                jdbc, "The transaction of the listener \"" + listener.name() + "\" cannot record its message: ");
     }
 
     private ThreadTransaction requireTransaction(ListenerName listener) {

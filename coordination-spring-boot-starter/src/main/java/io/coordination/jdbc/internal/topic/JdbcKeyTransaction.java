@@ -51,10 +51,9 @@ final class JdbcKeyTransaction implements KeyTransaction {
         List<Long> cursor = tables.lockCursor(statements, listenerId);
         List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::mapLong);
         List<KeyRow> requestedRows = keys.isEmpty() ? List.of() : queryKeyRows(dialect.in("k.id", keys));
-        List<KeyRow> earliestRows = queryKeyRows(new Sql(
-                "k.listener_id = ? order by k.listener_id, k.due_at" + dialect.limit("?"),
-                listenerId,
-                maxEarliestKeys));
+        List<KeyRow> earliestRows = queryKeyRows(new Sql("k.listener_id = ?", listenerId)
+                .add(tables.floors.fromTime(dialect, "k.due_at", new Sql("?", listenerId)))
+                .add(" order by k.listener_id, k.due_at" + dialect.limit("?"), maxEarliestKeys));
         // If statements are sent one at a time instead of pipelined, the cursor has already been read
         Sql after = cursor.isEmpty()
                 ? new Sql("(select log_position from " + tables.cursor + " where id = ?)", listenerId)
@@ -74,12 +73,15 @@ final class JdbcKeyTransaction implements KeyTransaction {
 
     private List<KeyRow> queryKeyRows(Sql condition) {
         Sql sql = new Sql("select k.id, k.owner, k.due_at, k.failed_position, k.attempts, (select d.log_position from "
-                        + tables.delivery + " d where d.key_id = " + dialect.asAscii("k.id")
-                        + " order by d.key_id, d.log_position"
-                        + dialect.limit(1) + ") from "
-                        + tables.key + " k where ")
+                        + tables.delivery + " d where d.key_id = " + dialect.asAscii("k.id"))
+                .add(fromFirstDelivery("d.log_position"))
+                .add(" order by d.key_id, d.log_position" + dialect.limit(1) + ") from " + tables.key + " k where ")
                 .add(condition);
         return statements.query(sql, JdbcKeyTransaction::mapKeyRow);
+    }
+
+    private Sql fromFirstDelivery(String column) {
+        return tables.floors.fromPosition(dialect, column, new Sql("?", listenerId));
     }
 
     private static KeyRow mapKeyRow(ResultSet row, int index) throws SQLException {
@@ -127,6 +129,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
                 keys,
                 key -> new Sql("select key_id, log_position from " + tables.delivery + " where key_id = ")
                         .add(key)
+                        .add(fromFirstDelivery("log_position"))
                         .add(" order by key_id, log_position" + dialect.limit("?"), maximum));
         return new Sql("select " + tables.entryColumns() + ", d.key_id from (")
                 .add(deliveries)

@@ -71,8 +71,8 @@ public final class JdbcTopicLog implements TopicLog {
             return true;
         });
         if (inTransaction) {
-            outbox.translateErrors(() -> outbox.transaction.runInside(jdbc ->
-                            TransactionMessages.of(MessageInserts.on(jdbc, tables, outbox, topic), jdbc.dialect())))
+            outbox.translateErrors(() -> outbox.transaction.runInside(
+                            jdbc -> TransactionMessages.of(MessageInserts.on(jdbc, tables, outbox, topic), jdbc)))
                     .add(message, onCommit);
         } else {
             outbox.translateErrors(() -> outbox.transaction.runOutside(jdbc -> insertAlone(jdbc, message)));
@@ -120,39 +120,11 @@ public final class JdbcTopicLog implements TopicLog {
      */
     @Override
     public int assignPositions(String topic, int maximum) {
-        String topicId = tables.topicId(topic);
-
-        List<Long> count = tables.inTransaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
-            Sql selectUnsequencedIds = new Sql(
-                    "select id from " + tables.log + " where topic_id = ? and log_position = 0"
-                            + " order by topic_id, log_position, committed_at, message_number"
-                            + statements.dialect.limit("?"),
-                    topicId,
-                    maximum);
-            List<Long> head = tables.lockCursor(statements, topicId);
-            Sql singleStatement =
-                    statements.dialect.assignPositionsSql(tables.log, tables.cursor, topicId, selectUnsequencedIds);
-            if (singleStatement != null) {
-                return statements.query(singleStatement, DurableTables::mapLong);
-            }
-            List<String> ids = statements.queryNow(selectUnsequencedIds, DurableTables::mapString);
-            return ids.isEmpty() || head.isEmpty()
-                    ? List.of()
-                    : List.of(assignPositions(statements, topicId, head.get(0), ids));
-        });
-        return count.isEmpty() ? 0 : Math.toIntExact(count.get(0));
-    }
-
-    private long assignPositions(Statements statements, String topicId, long head, List<String> ids) {
-        Dialect dialect = statements.dialect;
-        statements.execute(
-                new Sql("update " + dialect.tableReferenceById(tables.log) + " set log_position = ? + ", head)
-                        .add(dialect.positionIn("id", ids))
-                        .add(" where ")
-                        .add(dialect.in("id", ids)));
-        statements.execute(
-                new Sql("update " + tables.cursor + " set log_position = ? where id = ?", head + ids.size(), topicId));
-        return ids.size();
+        return tables.inTransaction(
+                        Purpose.RENEWAL,
+                        Commit.DURABLE,
+                        statements -> new Sequencer(tables).assignPositions(statements, topic, maximum))
+                .getAsInt();
     }
 
     @Override
@@ -221,6 +193,7 @@ public final class JdbcTopicLog implements TopicLog {
                         "select id from " + tables.log + " where topic_id = ? and log_position > 0 and ",
                         tables.topicId(topic))
                 .add(condition)
+                .add(tables.floors.fromPosition(dialect, "log_position", new Sql("?", tables.topicId(topic))))
                 .add(" order by topic_id, log_position" + dialect.limit("?"), maximum);
         return tables.inTransaction(Commit.MAY_BE_LOST, statements -> {
             List<String> ids = statements.queryNow(selectIds.apply(statements.dialect), DurableTables::mapString);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 
@@ -33,6 +34,7 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
 
     private final MessageInserts inserts;
     private final Dialect dialect;
+    private final @Nullable Function<List<Sql>, Sql> joinWithCommit;
     private final CallersTransaction statements;
     private final ThreadTransaction transaction;
     private final Map<String, Runnable> callbacksByTopic = new HashMap<>();
@@ -48,17 +50,18 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
 
     private record WrittenRows(List<String> keys, List<String> addresses) {}
 
-    private TransactionMessages(MessageInserts inserts, Dialect dialect, ThreadTransaction transaction) {
+    private TransactionMessages(MessageInserts inserts, Session jdbc, ThreadTransaction transaction) {
         this.inserts = inserts;
-        this.dialect = dialect;
+        this.dialect = jdbc.dialect();
+        this.joinWithCommit = dialect.joinWithCommit(jdbc);
         this.statements = inserts.outbox().transaction;
         this.transaction = transaction;
     }
 
     /** Returns the messages of the calling thread's transaction, which must be open. */
-    static TransactionMessages of(MessageInserts inserts, Dialect dialect) {
+    static TransactionMessages of(MessageInserts inserts, Session jdbc) {
         return inserts.outbox().transaction.require().attribute(inserts, transaction -> {
-            TransactionMessages created = new TransactionMessages(inserts, dialect, transaction);
+            TransactionMessages created = new TransactionMessages(inserts, jdbc, transaction);
             transaction.register(created);
             return created;
         });
@@ -81,8 +84,8 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
         if (!isWriteScheduled) {
             isWriteScheduled = true;
             // The second step runs after the actions of other features, which have more need to be sent with the commit
-            transaction.beforeCommit(
-                    () -> transaction.beforeCommit(() -> statements.runLast(this::takeRemainingStatements)));
+            transaction.beforeCommit(() ->
+                    transaction.beforeCommit(() -> statements.runLast(this::takeRemainingStatements, joinWithCommit)));
         }
     }
 

@@ -1,7 +1,10 @@
 package io.coordination.jdbc.internal.transaction;
 
 import io.coordination.jdbc.internal.dialect.TransactionState;
+import io.coordination.jdbc.internal.sql.Sql;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -9,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Something in a transaction that a rollback removes, and that no other transaction can put back.
  *
  * @param isRow whether it is a row of the starter's tables, which the release of an earlier savepoint keeps
- * @param commitIfIntact checks and commits in one round trip, or null if that is not possible
+ * @param commitIfIntact checks, runs the given statements and commits in one round trip, or null if that is not possible
  */
 record Marker(
         boolean isRow,
         Supplier<TransactionState> check,
-        @Nullable Supplier<TransactionState> commitIfIntact) {
+        @Nullable Function<List<Sql>, TransactionState> commitIfIntact) {
 
     static Marker ofRow(BooleanSupplier isStored) {
         return new Marker(

@@ -1,9 +1,12 @@
 package io.coordination.jdbc.internal.transaction;
 
 import io.coordination.jdbc.internal.dialect.TransactionState;
+import io.coordination.jdbc.internal.sql.Sql;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -29,6 +32,7 @@ final class RollbackWatch {
     private boolean hasReplacedMarker;
     private int openSavepoints;
     private @Nullable Marker marker;
+    private @Nullable LastStatement lastStatement;
 
     /** Tests whether the driver has closed the connection. Set just before the commit. */
     private @Nullable BooleanSupplier isClosed;
@@ -112,12 +116,40 @@ final class RollbackWatch {
         return connection.commitsImplicitly() ? TransactionState.MAY_HAVE_COMMITTED : TransactionState.INTACT;
     }
 
+    /** Returns false if the marker cannot be checked together with the commit, or another statement has that place. */
+    boolean addToCommit(LastStatement statement) {
+        boolean isPossible =
+                lastStatement == null && marker != null && marker.commitIfIntact() != null && !isInSavepoint();
+        lastStatement = isPossible ? statement : lastStatement;
+        return isPossible;
+    }
+
     /** Returns a check that also commits if the transaction is intact, or null if the check must come first. */
     @Nullable
     Supplier<TransactionState> checkWithCommit() {
-        return marker == null || hasLostSavepoint || hasReplacedMarker || requiresLiveConnection
+        Function<List<Sql>, TransactionState> commit =
+                marker == null || hasLostSavepoint || hasReplacedMarker || requiresLiveConnection
+                        ? null
+                        : marker.commitIfIntact();
+        return commit == null
                 ? null
-                : marker.commitIfIntact();
+                : () -> {
+                    LastStatement last = lastStatement;
+                    try {
+                        TransactionState state = commit.apply(last == null ? List.of() : List.of(last.sql()));
+                        lastStatement = state == TransactionState.INTACT ? null : last;
+                        return state;
+                    } catch (RuntimeException failure) {
+                        throw last == null ? failure : last.explanation().apply(failure);
+                    }
+                };
+    }
+
+    /** Called after a check, which may not have sent the statement. */
+    void runUnsentStatement() {
+        if (lastStatement != null) {
+            lastStatement.runAlone().run();
+        }
     }
 
     /** Whether {@link #check} would have noticed a rollback. */

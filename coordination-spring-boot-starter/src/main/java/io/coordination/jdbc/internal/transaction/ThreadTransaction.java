@@ -317,6 +317,11 @@ public final class ThreadTransaction {
         return isPossible;
     }
 
+    /** Like {@link #commitWith}, on a database on which the commit is sent with the check for a rollback. */
+    public boolean commitWithCheck(LastStatement statement) {
+        return phase == Phase.RUNNING && rollbackWatch.addToCommit(statement);
+    }
+
     /**
      * Returns the exception to throw from within a flush. The flush of a commit would wrap the given one beyond
      * recognition, so the tracker throws that one again after the rollback.
@@ -390,6 +395,7 @@ public final class ThreadTransaction {
         if (state == TransactionState.MAY_HAVE_COMMITTED) {
             rowLockChecks.values().forEach(Runnable::run);
         }
+        rollbackWatch.runUnsentStatement();
     }
 
     void markEnded() {

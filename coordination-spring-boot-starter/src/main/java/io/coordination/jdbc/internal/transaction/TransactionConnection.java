@@ -4,12 +4,15 @@ import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.TransactionState;
+import io.coordination.jdbc.internal.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -135,8 +138,9 @@ public final class TransactionConnection {
             if (checks == null) {
                 return null;
             }
-            ConnectionCallback<TransactionState> commit = checks.commitIfIntact();
-            return new Marker(false, () -> ask(checks.check()), commit == null ? null : () -> ask(commit));
+            Function<List<Sql>, ConnectionCallback<TransactionState>> commit = checks.commitIfIntact();
+            return new Marker(
+                    false, () -> ask(checks.check()), commit == null ? null : last -> ask(commit.apply(last)));
         } catch (SQLException failure) {
             if (!SqlErrors.isConnectionFailure(failure) && HAS_WARNED.compareAndSet(false, true)) {
                 log.warn(

@@ -1,0 +1,32 @@
+package io.coordination.jdbc.internal.dialect;
+
+import io.coordination.jdbc.internal.sql.Sql;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/** MariaDB's compound statement, which runs several statements in one round trip on any connection. MySQL has none. */
+final class MariaDbBlock {
+
+    /** The comment keeps the driver from preparing the block on the server, which rejects its parameters. */
+    private static final String START = "/*client prepare*/ begin not atomic ";
+
+    private MariaDbBlock() {}
+
+    static boolean isSupported(JdbcOperations jdbc) {
+        return jdbc.execute(RollbackBehavior::of) == RollbackBehavior.MARIADB;
+    }
+
+    static Sql of(List<Sql> statements) {
+        return new Sql(START).addEach(statements, "; ", sql -> sql).add("; end");
+    }
+
+    static Sql withCommit(List<Sql> statements) {
+        return of(
+                Stream.concat(statements.stream(), Stream.of(new Sql("commit"))).toList());
+    }
+
+    static boolean isBlock(Sql statement) {
+        return statement.text().startsWith(START);
+    }
+}
