@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a durable message in the caller's transaction, and decides whether it is broadcast after the commit. With a
@@ -17,21 +19,22 @@ import java.util.function.Function;
 final class DurablePublisher {
 
     private final DurableMessages sender;
-    private final PeerSynchronizer broadcast;
+    private final Supplier<@Nullable List<ProcessId>> receivers;
     private final Transactions transactions;
     private final Observers<MessageObserver> observers;
 
     /** Separate from the capacity of the broadcast, which may be full while the log accepts messages. */
     private final MessageCapacity logCapacity;
 
+    /** @param receivers supplies the other processes that a broadcast would reach, or null while some may be unknown */
     DurablePublisher(
             DurableMessages sender,
-            PeerSynchronizer broadcast,
+            Supplier<@Nullable List<ProcessId>> receivers,
             Transactions transactions,
             RefusalFactory refusalFactory,
             long maxBytes) {
         this.sender = sender;
-        this.broadcast = broadcast;
+        this.receivers = receivers;
         this.transactions = transactions;
         this.observers = refusalFactory.observers();
         this.logCapacity = new MessageCapacity(refusalFactory, maxBytes);
@@ -98,8 +101,8 @@ final class DurablePublisher {
     }
 
     private boolean needsBroadcast(MessageLog log, String topic) {
-        List<ProcessId> receivers = broadcast.findReceivers();
-        return receivers == null || !log.isSufficient(topic, receivers);
+        List<ProcessId> processes = receivers.get();
+        return processes == null || !log.isSufficient(topic, processes);
     }
 
     private void completeWithoutBroadcast(PendingMessage message, MessageId id) {

@@ -62,8 +62,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
                     outbox,
                     builder.timeSource,
                     scheduler);
-            durablePublisher =
-                    new DurablePublisher(durableMessages, target, transactions, refusalFactory, maxUnhandledBytes);
+            durablePublisher = new DurablePublisher(
+                    durableMessages, target::findReceivers, transactions, refusalFactory, maxUnhandledBytes);
             abandonedMessages =
                     new AbandonedMessages(durableMessages, Objects.requireNonNull(builder.lockManager, "locks"));
         } else {

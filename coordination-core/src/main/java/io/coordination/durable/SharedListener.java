@@ -229,15 +229,8 @@ final class SharedListener<T> implements LogListener {
                 .with(entry.id().sender().toString(), entry.id().number());
     }
 
-    /** Continues with the next call on the same thread, because waking another one takes longer than many calls. */
-    private void run(Call first) {
-        for (Call call = first; call != null; ) {
-            LongConsumer report = executeCall(call);
-            call = stepper.<@Nullable Call>take(now -> {
-                report.accept(now);
-                return dispatcher.nextCall(now);
-            });
-        }
+    private void run(Call call) {
+        stepper.act(executeCall(call));
     }
 
     /** Returns the step that reports the outcome to the dispatcher. */

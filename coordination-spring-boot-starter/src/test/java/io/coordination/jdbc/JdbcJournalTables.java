@@ -18,7 +18,7 @@ final class JdbcJournalTables implements JournalUnderTest {
 
     static final JournalTable TABLE = new JournalTable("contract_operation", "shop");
 
-    private static final JournalSettings SETTINGS = new JournalSettings(
+    static final JournalSettings SETTINGS = new JournalSettings(
             Duration.ofSeconds(10), RETENTION, 100_000, 1, Duration.ofSeconds(1), Duration.ofHours(1));
     private static final Map<RealDatabase, JdbcJournalTables> OPEN = new EnumMap<>(RealDatabase.class);
 
@@ -35,7 +35,7 @@ final class JdbcJournalTables implements JournalUnderTest {
         RealDatabase.runScript(pool, JournalTable.SCRIPT, sql -> sql.replace(JournalTable.DEFAULT_NAME, TABLE.name()));
         transactions = new JdbcTransactionManager(pool);
         journal = open(TABLE, "a");
-        otherJournal = open(TABLE, "b");
+        otherJournal = new JdbcJournal(database.dataSourceFromUrl(), null, TABLE, "b", SETTINGS);
         journal.check();
     }
 

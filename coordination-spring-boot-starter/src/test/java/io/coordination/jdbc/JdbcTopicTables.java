@@ -61,7 +61,8 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
                 jdbc.execute(change.statement(table));
             }
         }
-        return new OwnConnections(database.dataSource(), TABLE.name(), Dialect::idleTransactionTimeout, reason -> {});
+        return new OwnConnections(
+                database.dataSourceFromUrl(), TABLE.name(), Dialect::idleTransactionTimeout, reason -> {});
     }
 
     static void closeConnections() {

@@ -48,6 +48,7 @@ enum RealDatabase {
     };
 
     private HikariDataSource pool;
+    private HikariDataSource poolFromUrl;
 
     abstract DataSource create();
 
@@ -70,6 +71,16 @@ enum RealDatabase {
                             + " primary key, seat varchar(600) not null, token bigint not null)");
         }
         return pool;
+    }
+
+    /** Returns a pool whose settings let the starter add its own driver properties to dedicated connections. */
+    DataSource dataSourceFromUrl() {
+        if (poolFromUrl == null) {
+            poolFromUrl = new HikariDataSource();
+            poolFromUrl.setJdbcUrl(url());
+            poolFromUrl.setMinimumIdle(0);
+        }
+        return poolFromUrl;
     }
 
     /** Returns a source of connections that are not reused, for session settings that must not affect other tests. */

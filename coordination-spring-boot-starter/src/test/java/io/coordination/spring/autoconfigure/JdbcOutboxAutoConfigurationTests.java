@@ -69,7 +69,7 @@ class JdbcOutboxAutoConfigurationTests {
                     });
                     CompletionStage<MessageId> published = Objects.requireNonNull(transaction.execute(status -> {
                         CompletionStage<MessageId> stage = messages.publish("sales", "done", untilHandled);
-                        assertThat(jdbc.queryForList("select owner from letters", String.class))
+                        assertThat(jdbc.queryForList("select sender from letters_log", String.class))
                                 .singleElement()
                                 .asString()
                                 .startsWith("box-a/");

@@ -73,10 +73,9 @@ class TopicVariablesTests {
         application("topic: order-paid", variable, VARIABLE_PREFIX + "ORDER_PAID_TIMEOUT=1 min")
                 .withBean(FailingListener.class)
                 .run(context ->
-                        assertThat(isWrittenToOutbox(context, "order-paid")).isTrue());
+                        assertThat(isWrittenToLog(context, "order-paid")).isTrue());
         application("coordination.messages.topics.orderPaid:", variable)
-                .run(context ->
-                        assertThat(isWrittenToOutbox(context, "orderPaid")).isTrue());
+                .run(context -> assertThat(isWrittenToLog(context, "orderPaid")).isTrue());
     }
 
     @Test
@@ -93,9 +92,9 @@ class TopicVariablesTests {
     @Test
     void singleWordVariableMatchesOnlyLowerCaseTopic(CapturedOutput output) {
         application("", VARIABLE_PREFIX + "SALES_PUBLISH=durable").run(context -> {
-            assertThat(isWrittenToOutbox(context, "sales")).isTrue();
-            assertThat(isWrittenToOutbox(context, "Sales")).isFalse();
-            assertThat(isWrittenToOutbox(context, "Sales")).isFalse();
+            assertThat(isWrittenToLog(context, "sales")).isTrue();
+            assertThat(isWrittenToLog(context, "Sales")).isFalse();
+            assertThat(isWrittenToLog(context, "Sales")).isFalse();
         });
 
         assertThat(output).containsOnlyOnce("Messages of the topic \"Sales\" are not durable");
@@ -109,13 +108,13 @@ class TopicVariablesTests {
                 .contains("ORDER_PAID_ATTEMPTS matches several names: [order.paid, orderPaid]");
     }
 
-    private boolean isWrittenToOutbox(ApplicationContext application, String topic) {
+    private boolean isWrittenToLog(ApplicationContext application, String topic) {
         Integer rows = new TransactionTemplate(application.getBean(PlatformTransactionManager.class))
                 .execute(transaction -> {
                     transaction.setRollbackOnly();
                     var unused = publish(application, topic);
                     return new JdbcTemplate(dataSource)
-                            .queryForObject("select count(*) from coordination_outbox", Integer.class);
+                            .queryForObject("select count(*) from coordination_outbox_log", Integer.class);
                 });
         return rows == 1;
     }

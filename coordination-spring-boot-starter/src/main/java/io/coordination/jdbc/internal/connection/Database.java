@@ -23,7 +23,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -142,11 +141,12 @@ public final class Database {
 
     /** Runs statements on a connection that belongs to the caller, with a temporary network timeout. */
     public static void runOn(Connection connection, Consumer<Session> statements) throws SQLException {
-        Session session = new Session(new SingleConnectionDataSource(connection, true), connection);
-        Timeouts.runWithTimeout(connection, () -> {
-            statements.accept(session);
-            return session;
-        });
+        Timeouts.runWithTimeout(
+                connection,
+                () -> withSession(new ThreadBoundDataSource(), connection, session -> {
+                    statements.accept(session);
+                    return session;
+                }));
     }
 
     /** Returns a connection that the caller may keep, and must close. */
@@ -168,9 +168,14 @@ public final class Database {
     }
 
     private <T> T callOn(Connection connection, Function<Session, T> statements) {
+        return withSession(key, connection, session -> explained(session, statements));
+    }
+
+    /** Without the binding, Spring would tie each new session to the calling thread's transaction. */
+    private static <T> T withSession(DataSource key, Connection connection, Function<Session, T> statements) {
         TransactionSynchronizationManager.bindResource(key, new ConnectionHolder(connection));
         try {
-            return explained(new Session(key, connection), statements);
+            return statements.apply(new Session(key, connection));
         } finally {
             TransactionSynchronizationManager.unbindResource(key);
         }

@@ -27,7 +27,9 @@ import java.util.stream.Collectors;
 /** Queries the journal of durable operations. */
 public record JournalQueries(JournalTables tables) {
 
-    private static final String OPEN_CONDITION = "scope_id = ? and state in ('OPEN', 'UNKNOWN')";
+    /** Matches OPEN and UNKNOWN. With a list of states, PostgreSQL may also read the closed rows. */
+    private static final String OPEN_CONDITION = "scope_id = ? and state >= 'OPEN'";
+
     private static final int PAGE_SIZE = 1_000;
 
     /** An inclusive range of step ids. */

@@ -58,7 +58,7 @@ public final class DurableTables {
 
     public final HeadersColumn headers;
     final TableLocation location;
-    final ScanFloors floors = new ScanFloors(this);
+    final ScanFloors floors;
 
     /** The ids of topics and listeners, which each message needs. */
     private final ConcurrentLruCache<List<String>, String> cachedIds =
@@ -76,6 +76,7 @@ public final class DurableTables {
         delivery = outbox.name() + "_delivery";
         key = outbox.name() + "_key";
         deadLetter = outbox.name() + "_dead_letter";
+        floors = new ScanFloors(cursor);
         scope = scopeOf(outbox, cluster);
         pauseScope = id("", "pauses");
         tables = new TableSet(Feature.TOPICS, outbox.name());

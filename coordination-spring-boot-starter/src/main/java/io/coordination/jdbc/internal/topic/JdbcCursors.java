@@ -33,9 +33,11 @@ public final class JdbcCursors implements Cursors {
             Cursor cursor, long now, long lowestPosition, long firstSequencedPosition, PendingWork pending) {}
 
     private final DurableTables tables;
+    private final FloorKeeper floorKeeper;
 
     public JdbcCursors(DurableTables tables) {
         this.tables = tables;
+        this.floorKeeper = new FloorKeeper(tables);
     }
 
     @Override
@@ -56,7 +58,7 @@ public final class JdbcCursors implements Cursors {
             return new Result(dialect, statements.query(selectCursors(dialect), JdbcCursors::mapCursorRow));
         });
         if (!node.isEmpty()) {
-            tables.floors.maintain(
+            floorKeeper.maintain(
                     result.dialect(),
                     result.rows().stream()
                             .map(CursorRow::cursor)

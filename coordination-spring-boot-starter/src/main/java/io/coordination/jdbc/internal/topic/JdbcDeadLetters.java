@@ -31,13 +31,13 @@ public final class JdbcDeadLetters implements DeadLetterStore {
 
     private final DurableTables tables;
 
-    /** The SQL fragment that selects this cluster's dead letters that are not being redelivered. */
+    /** The SQL fragment that selects this cluster's dead letters that are not being redelivered. PostgreSQL would turn {@code not exists} into a join that may scan the log. */
     private final String fromClause;
 
     public JdbcDeadLetters(DurableTables tables) {
         this.tables = tables;
-        this.fromClause = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from "
-                + tables.log + " l where l.id = concat('" + DurableTables.REDELIVERY_PREFIX + "', d.id))";
+        this.fromClause = " from " + tables.deadLetter + " d where scope_id = ? and (select 1 from " + tables.log
+                + " l where l.id = concat('" + DurableTables.REDELIVERY_PREFIX + "', d.id)) is null";
     }
 
     @Override

@@ -148,7 +148,8 @@ public final class JdbcTopicLog implements TopicLog {
             return Map.of();
         }
         List<Map.Entry<String, Long>> found = tables.runWithoutTransaction(statements -> statements.query(
-                new Sql("select id, log_position from " + tables.log + " where ")
+                // Without a column that no index has, a plan for a small table may scan the other index
+                new Sql("select id, log_position, sender from " + tables.log + " where ")
                         .add(statements.dialect.in("id", keys)),
                 (row, index) -> Map.entry(row.getString(1), row.getLong(2))));
         return found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -156,12 +157,15 @@ public final class JdbcTopicLog implements TopicLog {
 
     @Override
     public OptionalLong findFirstPositionSince(String topic, long time) {
+        String topicId = tables.topicId(topic);
         Function<Dialect, Sql> sql = dialect -> new Sql(
-                "select log_position from " + tables.log
-                        + " where topic_id = ? and log_position > 0 and committed_at >= ?"
-                        + " order by topic_id, log_position" + dialect.limit(1),
-                tables.topicId(topic),
-                time);
+                        "select log_position from " + tables.log
+                                + " where topic_id = ? and log_position > 0 and committed_at >= ?",
+                        topicId,
+                        time)
+                .add(tables.floors.fromPosition(dialect, "log_position", new Sql("?", topicId)))
+                .add(" order by topic_id, log_position" + dialect.limit(1));
+
         return tables
                 .runWithoutTransaction(
                         statements -> statements.query(sql.apply(statements.dialect), DurableTables::mapLong))

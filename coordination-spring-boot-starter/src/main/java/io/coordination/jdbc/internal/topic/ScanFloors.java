@@ -2,10 +2,6 @@ package io.coordination.jdbc.internal.topic;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.sql.Sql;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets index scans begin behind the rows that have been deleted. While any transaction has an old snapshot, such as a
@@ -14,33 +10,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A <em>floor</em> is a position and a time below which no live row is, or will be. For a topic, they bound the
  * positions in the log and the commit times of the messages without a position. For a listener, they bound the
  * positions of its deliveries and the due times of its keys. A floor is a row in the table of cursors, so it is
- * rolled back with the other rows in a failover. Thread-safe.
+ * rolled back with the other rows in a failover.
  */
-final class ScanFloors {
-
-    /** Floors are raised after this many messages, because each update leaves a dead row too. */
-    private static final long STEP = 256;
-
-    /** Covers the due times that a poll backdates to order its keys, and small corrections of the database's clock. */
-    private static final long MARGIN_MICROS = 100_000;
-
-    private static final long VERIFICATION_INTERVAL_NANOS =
-            Duration.ofMinutes(1).toNanos();
-
-    /** All transactions that have read the clock before this time are older than this transaction. */
-    private record Horizon(long time, long transaction, long progress) {}
-
-    private final DurableTables tables;
-    private final ReentrantLock lock = new ReentrantLock();
-
-    // Guarded by the lock
-    private @Nullable Horizon horizon;
-    private long raisedAtProgress;
-    private long verifiedAt = System.nanoTime();
-
-    ScanFloors(DurableTables tables) {
-        this.tables = tables;
-    }
+record ScanFloors(String cursorTable) {
 
     /** Returns a further condition for a column of positions. @param cursorId the id of the topic or listener */
     Sql fromPosition(Dialect dialect, String column, Sql cursorId) {
@@ -54,111 +26,14 @@ final class ScanFloors {
 
     private Sql from(Dialect dialect, String column, String floor, Sql cursorId) {
         return dialect.scansDeadRows()
-                ? new Sql(" and " + column + " >= coalesce((select " + floor + " from " + tables.cursor
+                ? new Sql(" and " + column + " >= coalesce((select " + floor + " from " + cursorTable
                                 + " f where f.id = ")
                         .add(idOf(cursorId))
                         .add("), 0)")
                 : new Sql("");
     }
 
-    private static Sql idOf(Sql cursorId) {
+    static Sql idOf(Sql cursorId) {
         return new Sql("'-' || left(cast(").add(cursorId).add(" as varchar), 31)");
-    }
-
-    /**
-     * Raises the floors if enough has happened. Called with each heartbeat, and usually sends nothing.
-     *
-     * @param progress the sum of the positions of all topics and listeners
-     */
-    void maintain(Dialect dialect, long progress) {
-        if (!dialect.scansDeadRows() || !lock.tryLock()) {
-            return;
-        }
-        try {
-            if (System.nanoTime() - verifiedAt >= VERIFICATION_INTERVAL_NANOS) {
-                verifiedAt = System.nanoTime();
-                removeWrongFloors();
-            }
-            if (horizon == null && Math.abs(progress - raisedAtProgress) >= STEP) {
-                horizon = tables.runWithoutTransaction(statements -> statements.query(
-                                new Sql(dialect.writeHorizonQuery()),
-                                (row, index) -> new Horizon(row.getLong(1), row.getLong(2), progress)))
-                        .get(0);
-            }
-            Horizon awaited = horizon;
-            if (awaited != null
-                    && tables.runWithoutTransaction(statements -> statements.count(raiseSql(dialect, awaited)))
-                                    .get()
-                            > 0) {
-                raisedAtProgress = awaited.progress();
-                horizon = null;
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** One statement, so that the cursors and the first live rows come from one snapshot. */
-    private Sql raiseSql(Dialect dialect, Horizon passed) {
-        Sql id = new Sql("c.id");
-        Sql floors = new Sql("select ")
-                .add(idOf(id))
-                .add(
-                        ", " + dialect.textParameter()
-                                + ", 'FLOOR', c.topic, c.listener, '', least(c.log_position + 1, ",
-                        floorScope())
-                .add(min(
-                        tables.log,
-                        "log_position",
-                        "topic_id = c.id and log_position > 0",
-                        fromPosition(dialect, "log_position", id)))
-                .add(", ")
-                .add(min(
-                        tables.delivery,
-                        "log_position",
-                        "listener_id = c.id",
-                        fromPosition(dialect, "log_position", id)))
-                .add("), least(?, ", passed.time() - MARGIN_MICROS)
-                .add(min(
-                        tables.log,
-                        "committed_at",
-                        "topic_id = c.id and log_position = 0",
-                        fromTime(dialect, "committed_at", id)))
-                .add(", ")
-                .add(min(tables.key, "due_at", "listener_id = c.id", fromTime(dialect, "due_at", id)))
-                .add(
-                        ") from " + tables.cursor + " c where c.scope_id = ? and c.kind in ('HEAD', 'ONCE') and ",
-                        tables.scope)
-                .add(dialect.hasPassedWriteHorizon(passed.transaction()))
-                .add(" order by c.id");
-        return new Sql("insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS + ") ")
-                .add(floors)
-                .add(dialect.replaceDuplicateClause(List.of("log_position", "seen_at")));
-    }
-
-    private static Sql min(String table, String column, String condition, Sql floor) {
-        return new Sql("(select min(" + column + ") from " + table + " where " + condition)
-                .add(floor)
-                .add(")");
-    }
-
-    /** A clock that is set back, or an operator, may have put a row below its floor. A retired listener leaves one behind. */
-    void removeWrongFloors() {
-        tables.runWithoutTransaction(statements -> statements.count(new Sql(
-                        "delete from " + tables.cursor + " f where f.scope_id = ? and not exists (select 1 from "
-                                + tables.cursor + " c where c.scope_id = ? and f.id = ",
-                        floorScope(),
-                        tables.scope)
-                .add(idOf(new Sql("c.id")))
-                .add(" and f.log_position <= c.log_position + 1 and f.seen_at <= coalesce(least(")
-                .add(min(tables.log, "committed_at", "topic_id = c.id and log_position = 0", new Sql("")))
-                .add(", ")
-                .add(min(tables.key, "due_at", "listener_id = c.id", new Sql("")))
-                .add("), f.seen_at))")));
-    }
-
-    /** Earlier releases fail on an unknown kind of row among the cursors. */
-    private String floorScope() {
-        return tables.id("", "floors");
     }
 }

@@ -68,6 +68,28 @@ public abstract class TopicLogContract {
     }
 
     @Test
+    void appendedMessageHasNoOutboxRow() {
+        AtomicInteger commits = new AtomicInteger();
+
+        log.append(WEB, TOPIC, body("alone"), SalesTopic.LARGEST_HEADERS, commits::incrementAndGet);
+        database.inTransaction(() -> {
+            log.append(WEB, TOPIC, body("first"), Headers.NONE, commits::incrementAndGet);
+            sales.add("broadcast");
+            log.append(WEB, TOPIC, body("last"), SalesTopic.LARGEST_HEADERS, commits::incrementAndGet);
+        });
+
+        assertThat(commits).hasValueGreaterThanOrEqualTo(2);
+        assertThat(outbox.first(WEB, 9)).extracting(Row::payload).containsExactly(body("broadcast"));
+        assertThat(sales.entries())
+                .extracting(entry -> text(entry.payload()), LogEntry::headers)
+                .containsExactly(
+                        tuple("alone", SalesTopic.LARGEST_HEADERS),
+                        tuple("first", Headers.NONE),
+                        tuple("broadcast", Headers.NONE),
+                        tuple("last", SalesTopic.LARGEST_HEADERS));
+    }
+
+    @Test
     void headersAreKeptOnEveryWayIntoTheLog() {
         log.add(WEB, TOPIC, body("added"), SalesTopic.LARGEST_HEADERS, () -> {});
         log.accept(TOPIC, OLD, new MessageId(OLD, 1), body("accepted"), SalesTopic.LARGEST_HEADERS);

@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure.internal.startup;
 
 import io.coordination.spring.actuate.Boot3HealthIndicator;
 import io.coordination.spring.job.SpringTasks;
+import java.sql.Connection;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,11 @@ public final class StarterHints implements RuntimeHintsRegistrar {
                     classLoader,
                     type -> ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField));
         }
+        ifPresent("com.zaxxer.hikari.pool.ProxyConnection", classLoader, type -> {
+            ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField);
+            hints.proxies().registerJdkProxy(Connection.class);
+            hints.reflection().registerType(Connection.class, MemberCategory.INVOKE_PUBLIC_METHODS);
+        });
         ifPresent(Boot3HealthIndicator.TYPE, classLoader, hints.proxies()::registerJdkProxy);
         for (String name : Boot3HealthIndicator.REFLECTED) {
             hints.reflection()
