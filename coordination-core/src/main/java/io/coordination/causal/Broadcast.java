@@ -348,7 +348,9 @@ final class Broadcast {
         if (sender.equals(from.process)) {
             log.advanceKnown(progress.known());
         }
-        gapRepair.checkForGaps(log, false, now);
+        if (progress.known() > 0) {
+            gapRepair.checkForGaps(log, false, now);
+        }
         if (!processes.remotes.containsKey(sender)) {
             membership.scheduleCheck(now);
         }

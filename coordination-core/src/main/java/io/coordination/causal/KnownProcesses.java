@@ -356,6 +356,10 @@ final class KnownProcesses {
 
     /** Returns the number up to which messages were handled by every tracked process. */
     long handledByAll(SenderLog log) {
+        if (log.handled() == 0) {
+            // Most processes of a cluster that is starting have published nothing
+            return 0;
+        }
         RemoteProcess slowest = log.slowest;
         if (log != ownLog
                 && slowest != null
@@ -427,7 +431,7 @@ final class KnownProcesses {
             SenderLog log, RemoteProcess receiver, List<RemoteProcess> unlinked, boolean isCoveredByAllDigests) {
         long minDelivered = log.delivered();
         long minHandled = isCoveredByAllDigests ? log.handled() : log.forgotten();
-        for (RemoteProcess remote : unlinked) {
+        for (RemoteProcess remote : log.delivered() == 0 ? List.<RemoteProcess>of() : unlinked) {
             Progress remoteProgress = remote.progress(log.sender);
             minDelivered = remote.isStopped ? minDelivered : Math.min(minDelivered, remoteProgress.delivered());
             minHandled = isCoveredByAllDigests ? Math.min(minHandled, remoteProgress.handled()) : minHandled;

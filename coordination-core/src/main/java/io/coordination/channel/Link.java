@@ -150,7 +150,9 @@ final class Link {
             if (now.nanos() - lastReceivedAt >= LinkLimits.GONE_TIMEOUT.toNanos()) {
                 end(null, "nothing was received from it for " + LinkLimits.GONE_TIMEOUT.toSeconds() + " s.", false);
             } else if (now.nanos() >= nextPingAt) {
-                nextPingAt = now.nanos() + LinkLimits.PING_INTERVAL.toNanos();
+                // All links of a process ping in the same tick, because each tick visits all of them
+                long interval = LinkLimits.PING_INTERVAL.toNanos();
+                nextPingAt = now.nanos() + interval - Math.floorMod(now.nanos(), interval);
                 outgoing.ping = new Frame.Ping(now.nanos());
             }
         }

@@ -47,8 +47,14 @@ final class LinkLimits {
      */
     static final int MAX_UNPACED_INSTANCES = 12;
 
-    /** A dial attempt that has no response after this time no longer delays the next attempt. */
+    /** A dial attempt that has no response after this time, or twice as long as the last handshake, no longer delays the next attempt. */
     static final Duration SLOW_DIAL_THRESHOLD = Duration.ofSeconds(1);
+
+    /** After a slower handshake, the next attempt waits {@link #DIAL_PAUSE_FACTOR} times the excess. */
+    static final Duration FAST_HANDSHAKE = Duration.ofMillis(100);
+
+    static final int DIAL_PAUSE_FACTOR = 5;
+    static final Duration MAX_DIAL_PAUSE = Duration.ofSeconds(3);
 
     static final int FRAMES_PER_SECOND = 100_000;
     static final int LANE_BYTES = 4 << 20;

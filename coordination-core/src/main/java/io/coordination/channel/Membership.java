@@ -35,6 +35,11 @@ final class Membership {
     /** Discovered instances that were dialed recently, with the time at which each entry expires. */
     private final Map<Peer, Long> recentlyDialed = new HashMap<>();
 
+    /** How long the last handshake that this process has dialed took. */
+    private long handshakeNanos;
+
+    private long dialPauseEndsAt = Long.MIN_VALUE;
+
     /** @param dialsAll whether this process must dial all instances, because none can dial it */
     Membership(String self, Map<String, URI> members, boolean dialsAll, Consumer<? super MemberChange> changeListener) {
         this.self = self;
@@ -101,6 +106,7 @@ final class Membership {
         if (previous != null) {
             requireReplaceable(process, link, previous, now);
         }
+        peer.dialingSince().ifPresent(since -> onHandshakeCompleted(now.nanos() - since, now));
         Member before = peer.toMember(null);
         peer.onLinked(link, process);
         recentlyDialed.remove(peer);
@@ -110,7 +116,18 @@ final class Membership {
     }
 
     /**
-     * The same process may link again, because its previous link may have died unnoticed. A different process with the
+     * A slow handshake means that one end is short of processor time. Further handshakes would then delay each other and
+     * the pings until they time out, and their retries would keep the load up.
+     */
+    private void onHandshakeCompleted(long nanos, Moment now) {
+        handshakeNanos = nanos;
+        dialPauseEndsAt = now.nanos()
+                + Math.min(
+                        LinkLimits.MAX_DIAL_PAUSE.toNanos(),
+                        LinkLimits.DIAL_PAUSE_FACTOR * (nanos - LinkLimits.FAST_HANDSHAKE.toNanos()));
+    }
+
+    /** The same process may link again, because its previous link may have died unnoticed. A different process with the
      * same node id may link only once the previous process has stopped responding.
      */
     private void requireReplaceable(ProcessId process, LinkRunner link, LinkRunner previous, Moment now)
@@ -171,14 +188,22 @@ final class Membership {
      */
     private List<Route> limitConcurrentDials(List<Route> dueRoutes, Moment now) {
         recentlyDialed.entrySet().removeIf(entry -> !entry.getKey().isDialing() || entry.getValue() <= now.nanos());
-        dueRoutes.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
+        // Each instance begins with the node id after its own. In the same order, all would wait for the same instance
+        dueRoutes.sort(Comparator.comparing(Route::isThroughStore)
+                .reversed()
+                .thenComparingInt(route -> route.failures)
+                .thenComparing(route -> route.node.compareTo(self) < 0)
+                .thenComparing(route -> route.node));
+        boolean isThrottled = isDialingThrottled() || isPaced() && now.nanos() < dialPauseEndsAt;
         List<Route> dialed = new ArrayList<>();
         for (Route route : dueRoutes) {
             Peer peer = Objects.requireNonNull(peers.get(route.node));
-            if (!isDialingThrottled() || recentlyDialed.containsKey(peer)) {
-                recentlyDialed.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL_THRESHOLD.toNanos());
+            if (!isThrottled || recentlyDialed.containsKey(peer)) {
+                recentlyDialed.putIfAbsent(
+                        peer, now.nanos() + Math.max(LinkLimits.SLOW_DIAL_THRESHOLD.toNanos(), 2 * handshakeNanos));
                 peer.onDialStarted(route, now);
                 dialed.add(route);
+                isThrottled = isPaced();
             }
         }
         return dialed;
@@ -189,19 +214,23 @@ final class Membership {
      * only if one of the ends is short of CPU time.
      */
     private boolean isDialingThrottled() {
-        return listedCount == 0
-                && peers.size() > LinkLimits.MAX_UNPACED_INSTANCES
+        return isPaced()
                 && (recentlyDialed.keySet().stream().anyMatch(Peer::isDialing)
                         || peers.values().stream().anyMatch(Peer::isInHandshake));
     }
 
+    private boolean isPaced() {
+        return listedCount == 0 && peers.size() > LinkLimits.MAX_UNPACED_INSTANCES;
+    }
+
     long nextDue() {
-        return (isDialingThrottled() ? recentlyDialed.keySet() : peers.values())
+        long due = (isDialingThrottled() ? recentlyDialed.keySet() : peers.values())
                 .stream()
                         .flatMap(Peer::dialableRoutes)
                         .mapToLong(route -> route.dialAt)
                         .min()
                         .orElse(Long.MAX_VALUE);
+        return isPaced() && recentlyDialed.isEmpty() ? Math.max(due, dialPauseEndsAt) : due;
     }
 
     /** Returns the active link to an instance, or null if there is none. Thread-safe. */

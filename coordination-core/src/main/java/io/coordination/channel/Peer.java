@@ -7,6 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -136,6 +137,14 @@ final class Peer {
         return routes.stream()
                 .anyMatch(route ->
                         route.isDialing && !route.isThroughStore() && route.isAwaitingHandshake.getAsBoolean());
+    }
+
+    /** Returns when the latest attempt at a direct address that is still in progress began. */
+    OptionalLong dialingSince() {
+        return routes.stream()
+                .filter(route -> route.isDialing && !route.isThroughStore())
+                .mapToLong(route -> route.dialAt)
+                .max();
     }
 
     boolean isDialing() {

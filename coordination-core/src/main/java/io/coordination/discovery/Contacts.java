@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -53,7 +54,7 @@ final class Contacts {
         List<Registration> registrations = entries.stream()
                 .map(entry -> new Registration(entry.process(), entry.details()))
                 .toList();
-        cache.keySet().retainAll(registrations);
+        cache.keySet().retainAll(Set.copyOf(registrations));
         return registrations.stream()
                 .map(registration -> cache.computeIfAbsent(registration, this::read))
                 .toList();
