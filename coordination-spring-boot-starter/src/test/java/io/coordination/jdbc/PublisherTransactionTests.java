@@ -3,6 +3,7 @@ package io.coordination.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.ProcessId;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.dao.DataAccessException;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -183,19 +184,26 @@ class PublisherTransactionTests {
                 .hasSize(1_101);
     }
 
-    @Test
-    void rejectedInsertRollsBackTheTransaction() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rejectedInsertRollsBackTheTransaction(boolean catchesFailureOfNextStatement) {
         String seat = UUID.randomUUID().toString();
         jdbc.execute("alter table contract_outbox_log add constraint no_rejected check (sender <> 'rejected/1')");
         try {
             assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
-                        jdbc.update("insert into sale (seat, token) values (?, 0)", seat);
+                        publish("stored");
+                        jdbc.execute("insert into sale (seat, token) values ('" + seat + "', 0)");
                         log.append(new ProcessId("rejected", 1), TOPIC, body("order"), Headers.NONE, () -> {});
+                        if (catchesFailureOfNextStatement) {
+                            catchThrowable(() -> jdbc.execute("select 1"));
+                        }
                     }))
-                    .isInstanceOf(DataAccessException.class);
+                    .isInstanceOf(RuntimeException.class);
         } finally {
             jdbc.execute("alter table contract_outbox_log drop constraint no_rejected");
         }
+
+        assertThat(payloads()).isEmpty();
 
         assertThat(jdbc.queryForList("select 1 from sale where seat = ?", seat)).isEmpty();
     }

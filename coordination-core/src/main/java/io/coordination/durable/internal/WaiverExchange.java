@@ -8,6 +8,7 @@ import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Lane;
 import io.coordination.channel.Member;
+import io.coordination.channel.MemberChange;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
@@ -45,7 +46,7 @@ public final class WaiverExchange {
     public void registerReceiver() {
         if (channel != null) {
             channel.receive(DESTINATION, (from, body) -> onNotice(from, WaiverNotice.read(body)));
-            channel.watch(change -> Optional.ofNullable(change.linked()).ifPresent(this::send));
+            channel.watch(this::onMemberChanged);
             stepper.act(now -> nextRenewalAt = now + Waivers.RENEWAL_INTERVAL_NANOS);
         }
     }
@@ -90,6 +91,16 @@ public final class WaiverExchange {
             nextRenewalAt = Alarm.NEVER;
         });
         stepper.close();
+    }
+
+    private void onMemberChanged(MemberChange change) {
+        stepper.act(now -> {
+            Optional.ofNullable(change.unlinked()).ifPresent(waivers::onUnlinked);
+            Optional.ofNullable(change.linked()).ifPresent(process -> waivers.onLinked(process, now));
+        });
+        if (change.linked() != null) {
+            sendToAll();
+        }
     }
 
     private void onNotice(ProcessId from, WaiverNotice notice) {

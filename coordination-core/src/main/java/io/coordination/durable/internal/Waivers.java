@@ -3,8 +3,12 @@ package io.coordination.durable.internal;
 import io.coordination.ProcessId;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -31,11 +35,15 @@ public final class Waivers {
     /** Allows for clocks that run at different rates. */
     private static final long MARGIN_NANOS = LEASE_NANOS / 50;
 
+    /** By then, the progress reports of the broadcast have told every publisher of a new process. */
+    private static final long NEWCOMER_NANOS = Duration.ofSeconds(15).toNanos();
+
     private static final class Peer {
         // Its waivers, on which this process relies
         long version;
         Map<String, Long> waivers = Map.of();
         long validUntil = Long.MIN_VALUE;
+        List<ProcessId> newcomers = List.of();
 
         // The waivers of this process, on which it relies
         @Nullable
@@ -51,6 +59,9 @@ public final class Waivers {
     private final SortedMap<String, Long> logs = new TreeMap<>();
     private final Map<String, Integer> subscriberCounts = new HashMap<>();
 
+    /** The times at which processes have linked, the latest last. */
+    private final Map<ProcessId, Long> newcomers = new LinkedHashMap<>();
+
     private Map<String, Long> ownWaivers = Map.of();
     private long version = 1;
     private long revokedInVersion;
@@ -60,11 +71,14 @@ public final class Waivers {
         this.self = self;
     }
 
-    /** Whether this process and the given ones read the topic only from the same log. */
+    /** Whether this process, the given ones and their newcomers read the topic only from the same log. */
     public boolean isWaived(String topic, List<ProcessId> receivers, long now) {
+        Set<ProcessId> others = new HashSet<>(receivers);
+        receivers.stream().map(peers::get).filter(Objects::nonNull).forEach(peer -> others.addAll(peer.newcomers));
+        others.remove(self);
         Long log = logs.get(topic);
-        for (ProcessId receiver : receivers) {
-            Peer peer = peers.get(receiver);
+        for (ProcessId other : others) {
+            Peer peer = peers.get(other);
             if (log == null || peer == null || now >= peer.validUntil || !log.equals(peer.waivers.get(topic))) {
                 return false;
             }
@@ -126,6 +140,19 @@ public final class Waivers {
 
     // ---- notices
 
+    /** A new process can join through this one before it has linked with a publisher, which must not skip it. */
+    public void onLinked(ProcessId process, long now) {
+        newcomers.remove(process);
+        newcomers.put(process, now);
+        if (newcomers.size() > WaiverNotice.MAX_NEWCOMERS) {
+            newcomers.remove(newcomers.keySet().iterator().next());
+        }
+    }
+
+    public void onUnlinked(ProcessId process) {
+        newcomers.remove(process);
+    }
+
     public WaiverNotice noticeFor(ProcessId process, long now) {
         Peer peer = peers.getOrDefault(process, new Peer());
         return new WaiverNotice(
@@ -134,7 +161,8 @@ public final class Waivers {
                 peer.lastSentAt,
                 version,
                 isLeaving ? WaiverNotice.LEAVING : peer.version,
-                peer.knownVersion == version ? null : ownWaivers);
+                peer.knownVersion == version ? null : ownWaivers,
+                List.copyOf(newcomers.keySet()));
     }
 
     /** Returns whether the sender should get a notice at once. */
@@ -146,6 +174,7 @@ public final class Waivers {
         if (peer.lastSentAt == null || notice.sentAt() >= peer.lastSentAt) {
             peer.lastSentAt = notice.sentAt();
             peer.knownVersion = notice.knownVersion();
+            peer.newcomers = notice.newcomers();
         }
         peer.reliesUntil = now + LEASE_NANOS + MARGIN_NANOS;
 
@@ -165,6 +194,7 @@ public final class Waivers {
     /** Called once in each renewal interval. */
     public void tick(long now) {
         peers.values().removeIf(peer -> peer.reliesUntil <= now);
+        newcomers.values().removeIf(linkedAt -> now - linkedAt >= NEWCOMER_NANOS);
         updateOwnWaivers();
     }
 

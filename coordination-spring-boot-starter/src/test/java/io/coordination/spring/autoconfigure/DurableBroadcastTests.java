@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
-import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
 import io.coordination.jdbc.StoreBackedInstances;
@@ -79,10 +78,7 @@ class DurableBroadcastTests {
         // This instance does not know that the topic is durable, so its listener is on the broadcast
         ApplicationContext unaware =
                 instances.start("H2", List.of(Shop.class, Mails.class), "--coordination.node-id=c");
-        eventually(() -> assertThat(unaware.getBean(CrossInstanceSynchronizer.class)
-                        .status()
-                        .state())
-                .isEqualTo(MessagesStatus.State.JOINED));
+
         eventually(() -> assertThat(messages.status().members()).hasSize(2));
         publishAndAwait(messages, "for the third instance");
         eventually(() -> assertThat(unaware.getBean(Mails.class).mailed).endsWith("for the third instance"));

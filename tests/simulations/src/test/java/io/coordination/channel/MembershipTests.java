@@ -3,6 +3,7 @@ package io.coordination.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
+import io.coordination.time.Moment;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests in virtual time how pings and links determine which instances are present. */
@@ -74,6 +78,29 @@ class MembershipTests {
             a.discovered(List.of(absentContact));
             return a.counts().dialFailures() > 0;
         });
+    }
+
+    @Test
+    void largeClusterIsDialedOneAtATimeFromTheNextNodeId() {
+        Membership membership = new Membership("node-25", Map.of(), false, change -> {});
+        membership.onDiscovered(
+                IntStream.range(10, 30)
+                        .filter(number -> number != 25)
+                        .mapToObj(number -> new Contact(
+                                new ProcessId("node-" + number, 1),
+                                List.of(network.address("node-" + number)),
+                                Secret.of("a secret for tests only")))
+                        .toList(),
+                new Moment(0, 0));
+
+        // Each attempt stays without a response
+        List<String> dialed = LongStream.rangeClosed(1, 6)
+                .mapToObj(second ->
+                        membership.tick(new Moment(Duration.ofSeconds(second).toNanos(), 0)))
+                .map(routes -> routes.stream().map(route -> route.node).collect(Collectors.joining(" ")))
+                .toList();
+
+        assertThat(dialed).containsExactly("node-26", "node-27", "node-28", "node-29", "node-10", "node-11");
     }
 
     @Test

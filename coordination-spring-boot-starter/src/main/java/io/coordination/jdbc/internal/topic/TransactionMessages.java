@@ -48,6 +48,9 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
 
     private boolean isWriteScheduled;
 
+    /** The failure of an insert whose messages {@code publish} had already accepted. The application may have caught it. */
+    private @Nullable RuntimeException delayedFailure;
+
     private record WrittenRows(List<String> keys, List<String> addresses) {}
 
     private TransactionMessages(MessageInserts inserts, Session jdbc, ThreadTransaction transaction) {
@@ -101,16 +104,27 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
     }
 
     private void writeNow() {
+        boolean wasDelayed = delay != null;
         List<NewMessage> messages = takeUnwritten();
-        if (!messages.isEmpty()) {
-            inserts.outbox().translateErrors(() -> statements.runInside(jdbc -> insert(jdbc, messages)));
+        try {
+            if (!messages.isEmpty()) {
+                inserts.outbox().translateErrors(() -> statements.runInside(jdbc -> insert(jdbc, messages)));
+            }
+        } catch (RuntimeException failure) {
+            delayedFailure = wasDelayed ? failure : delayedFailure;
+            throw failure;
         }
     }
 
     @Override
     public void run(Connection connection) throws SQLException {
         List<NewMessage> messages = takeUnwritten();
-        Database.runOn(connection, jdbc -> insert(jdbc, messages));
+        try {
+            Database.runOn(connection, jdbc -> insert(jdbc, messages));
+        } catch (RuntimeException failure) {
+            delayedFailure = failure;
+            throw failure;
+        }
     }
 
     @Override
@@ -146,6 +160,11 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
     }
 
     private List<Sql> takeRemainingStatements() {
+        if (delayedFailure != null) {
+            throw new IllegalStateException(
+                    "The transaction is rolled back, because a durable message that it has published could not be stored.",
+                    delayedFailure);
+        }
         isWriteScheduled = false;
         List<NewMessage> messages = takeUnwritten();
         List<Sql> remaining = takeTimestampUpdates();
