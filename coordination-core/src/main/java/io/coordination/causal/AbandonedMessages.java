@@ -174,9 +174,13 @@ final class AbandonedMessages {
 
     private CompletableFuture<MessageId> send(Row row) {
         PendingMessage message = new PendingMessage(
-                        row.topic(), row.payload(), PublishOptions.defaults().withHeaders(row.headers()))
+                        row.topic(),
+                        row.payload(),
+                        PublishOptions.defaults().withHeaders(row.headers()),
+                        messages.queue.capacity)
                 .withRow(row);
-        messages.queue.add(messages.queue.capacity.reserve(message));
+        message.reserveCapacity();
+        messages.queue.add(message);
         return message.stage();
     }
 }

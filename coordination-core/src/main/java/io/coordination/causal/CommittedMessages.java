@@ -73,7 +73,7 @@ final class CommittedMessages {
         if (isCommitted) {
             add(message);
         } else {
-            message.releaseCapacity().run();
+            message.releaseCapacity();
             String reason = "Its transaction was not committed.";
             finish(message, null, refusalFactory.create(message.topic(), Reason.ROLLED_BACK, reason, null));
         }
@@ -124,7 +124,7 @@ final class CommittedMessages {
         List<PendingMessage> batch = nextBatch(0);
         while (!batch.isEmpty()) {
             listener.prepare(batch).forEach(this::publish);
-            batch.forEach(message -> message.releaseCapacity().run());
+            batch.forEach(PendingMessage::releaseCapacity);
             // Remove the batch only now, so that messages published in the meantime queue behind it
             batch = nextBatch(batch.size());
         }

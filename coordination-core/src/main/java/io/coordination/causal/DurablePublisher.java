@@ -3,6 +3,7 @@ package io.coordination.causal;
 import io.coordination.ProcessId;
 import io.coordination.Transactions;
 import io.coordination.causal.internal.MessageLog;
+import io.coordination.channel.Body;
 import io.coordination.runtime.Observers;
 import io.coordination.work.internal.Headers;
 import java.util.List;
@@ -40,13 +41,15 @@ final class DurablePublisher {
         this.logCapacity = new MessageCapacity(refusalFactory, maxBytes);
     }
 
-    CompletionStage<MessageId> publish(PendingMessage message) {
+    CompletionStage<MessageId> publish(String topic, Body payload, PublishOptions options) {
         if (!(sender.outbox instanceof MessageLog log) || !log.exists()) {
-            return store(sender.queue.capacity.reserve(message), this::addToOutbox);
+            return store(new PendingMessage(topic, payload, options, sender.queue.capacity), this::addToOutbox);
         }
-        return needsBroadcast(log, message.topic())
-                ? store(sender.queue.capacity.reserve(message), reserved -> addToLogAndOutbox(log, reserved))
-                : store(logCapacity.reserve(message), reserved -> addToLog(log, reserved));
+        return needsBroadcast(log, topic)
+                ? store(
+                        new PendingMessage(topic, payload, options, sender.queue.capacity),
+                        message -> addToLogAndOutbox(log, message))
+                : store(new PendingMessage(topic, payload, options, logCapacity), message -> addToLog(log, message));
     }
 
     /**
@@ -58,11 +61,12 @@ final class DurablePublisher {
     private record Stored(Consumer<Boolean> onOutcome, CompletionStage<MessageId> result) {}
 
     private CompletionStage<MessageId> store(PendingMessage message, Function<PendingMessage, Stored> write) {
+        message.reserveCapacity();
         Stored stored;
         try {
             stored = write.apply(message);
         } catch (RuntimeException | Error failure) {
-            message.releaseCapacity().run();
+            message.releaseCapacity();
             throw failure;
         }
         if (transactions.afterCompletion(stored.onOutcome()) != null) {
@@ -107,7 +111,7 @@ final class DurablePublisher {
 
     private void completeWithoutBroadcast(PendingMessage message, MessageId id) {
         message.stage().onTransactionEnded();
-        message.releaseCapacity().run();
+        message.releaseCapacity();
         observers.tell(observer ->
                 observer.published(message.topic(), id, message.payload().length()));
         sender.queue.finish(message, id, null);

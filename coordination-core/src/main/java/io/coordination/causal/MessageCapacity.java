@@ -1,6 +1,7 @@
 package io.coordination.causal;
 
 import io.coordination.causal.MessageRefusedException.Reason;
+import io.coordination.channel.Body;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.work.internal.Headers;
 import java.time.Duration;
@@ -23,34 +24,35 @@ final class MessageCapacity {
         this.freeBytes = new Semaphore(this.maxBytes);
     }
 
-    /**
-     * Reserves capacity for a message, and returns the message with the action that releases it. Handlers never wait,
-     * because other instances may be waiting for them.
-     */
-    PendingMessage reserve(PendingMessage message) {
-        int bytes = Math.min(
-                maxBytes,
-                message.payload().length()
-                        + Headers.of(message.options().headers()).bytes()
-                        + OVERHEAD_BYTES);
-        Duration timeout =
-                HandlerCall.isHandling() ? Duration.ZERO : message.options().waitAtMost();
+    /** The caller must later call {@link #release}. Handlers never wait, because other instances may be waiting for them. */
+    void reserve(String topic, Body payload, PublishOptions options) {
+        Duration timeout = HandlerCall.isHandling() ? Duration.ZERO : options.waitAtMost();
+
         InterruptedException interrupt = null;
         try {
-            if (freeBytes.tryAcquire(bytes, timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                return message.withReleaseCapacity(() -> freeBytes.release(bytes));
+            if (freeBytes.tryAcquire(bytesOf(payload, options), timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                return;
             }
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
             interrupt = interrupted;
         }
         throw refusalFactory.create(
-                message.topic(),
+                topic,
                 Reason.NO_ROOM,
                 "Messages of open transactions, and committed messages waiting for other instances,"
                         + " have reached the limit of " + maxBytes
                         + " bytes. Publish less in one transaction, see /actuator/coordination for the instances"
                         + " that are behind, or raise coordination.messages.unhandled-bytes.",
                 interrupt);
+    }
+
+    void release(Body payload, PublishOptions options) {
+        freeBytes.release(bytesOf(payload, options));
+    }
+
+    private int bytesOf(Body payload, PublishOptions options) {
+        return Math.min(
+                maxBytes, payload.length() + Headers.of(options.headers()).bytes() + OVERHEAD_BYTES);
     }
 }

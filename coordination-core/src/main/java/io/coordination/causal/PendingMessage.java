@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stage the stage returned to the caller
  * @param row the message in the outbox, or null if it is not durable
- * @param releaseCapacity frees the {@link MessageCapacity} that the message occupies
+ * @param capacity the limit against which the message counts while it waits
  */
 record PendingMessage(
         String topic,
@@ -18,25 +18,29 @@ record PendingMessage(
         PublishOptions options,
         CommitStage<MessageId> stage,
         @Nullable Row row,
-        Runnable releaseCapacity) {
+        MessageCapacity capacity) {
 
-    PendingMessage(String topic, Body payload, PublishOptions options) {
-        this(topic, payload, options, new CommitStage<>(), null, () -> {});
+    PendingMessage(String topic, Body payload, PublishOptions options, MessageCapacity capacity) {
+        this(topic, payload, options, new CommitStage<>(), null, capacity);
     }
 
     PendingMessage withRow(Row value) {
-        return new PendingMessage(topic, payload, options, stage, value, releaseCapacity);
+        return new PendingMessage(topic, payload, options, stage, value, capacity);
     }
 
-    PendingMessage withReleaseCapacity(Runnable value) {
-        return new PendingMessage(topic, payload, options, stage, row, value);
+    void reserveCapacity() {
+        capacity.reserve(topic, payload, options);
+    }
+
+    void releaseCapacity() {
+        capacity.release(payload, options);
     }
 
     /** Returns a copy with the id that the message has in the outbox. */
     PendingMessage withId(MessageId id) {
         Row current = Objects.requireNonNull(row);
         Row claimed = new Row(current.key(), current.owner(), id, topic, payload, current.headers());
-        return new PendingMessage(topic, Envelope.durable(id, payload), options, stage, claimed, releaseCapacity);
+        return new PendingMessage(topic, Envelope.durable(id, payload), options, stage, claimed, capacity);
     }
 
     /**

@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -93,24 +92,25 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     private CompletionStage<MessageId> publishAfterCommit(String topic, Body payload, PublishOptions options) {
 
-        AtomicReference<PendingMessage> message = new AtomicReference<>(new PendingMessage(topic, payload, options));
-        Runnable unregister = transactions.afterCompletion(
-                isCommitted -> committedMessages.onTransactionEnded(message.get(), isCommitted));
+        PendingMessage message = new PendingMessage(topic, payload, options, committedMessages.capacity);
+        Runnable unregister =
+                transactions.afterCompletion(isCommitted -> committedMessages.onTransactionEnded(message, isCommitted));
         if (unregister != null) {
-            message.get().stage().bindToCurrentTransaction();
+            message.stage().bindToCurrentTransaction();
             try {
-                message.set(committedMessages.capacity.reserve(message.get()));
+                message.reserveCapacity();
             } catch (MessageRefusedException refused) {
                 unregister.run();
                 throw refused;
             }
         } else if (committedMessages.isEmpty()) {
-            return target.publish(topic, payload, options);
+            return target.publish(message.topic(), message.payload(), message.options());
         } else {
             // Queue behind any messages that the caller has committed earlier
-            committedMessages.add(committedMessages.capacity.reserve(message.get()));
+            message.reserveCapacity();
+            committedMessages.add(message);
         }
-        return message.get().stage();
+        return message.stage();
     }
 
     private CompletionStage<MessageId> publishDurably(String topic, Body payload, PublishOptions options) {
@@ -119,7 +119,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
             // The first durable topic may have become known only after the start
             Objects.requireNonNull(abandonedMessages).start();
         }
-        return publisher.publish(new PendingMessage(topic, payload, options));
+        return publisher.publish(topic, payload, options);
     }
 
     @Override

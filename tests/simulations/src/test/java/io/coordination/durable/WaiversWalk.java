@@ -102,9 +102,9 @@ final class WaiversWalk {
         }
         for (Node publisher : nodes) {
             for (Node receiver : nodes) {
-                if (skipsBroadcast(publisher, receiver) && receiver.hasSubscribed) {
+                if (receiver.hasSubscribed && skipsBroadcast(publisher, receiver)) {
                     throw new AssertionError("a subscriber misses a message");
-                } else if (skipsBroadcast(publisher, receiver) && receiver.log != publisher.log) {
+                } else if (receiver.log != publisher.log && skipsBroadcast(publisher, receiver)) {
                     throw new AssertionError("an instance with another log misses a message");
                 }
             }

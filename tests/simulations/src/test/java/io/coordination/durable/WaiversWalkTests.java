@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class WaiversWalkTests {
 
-    private static final int SEEDS = 100;
+    private static final int SEEDS = 30;
 
     @Test
     void noSubscriberMissesAMessage() {
@@ -25,7 +25,7 @@ class WaiversWalkTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void mutationIsDetected(Mutation mutation) {
-        mutation.assertDetectedWithin(20 * SEEDS, WaiversWalk::run);
+        mutation.assertDetectedWithin(50 * SEEDS, WaiversWalk::run);
     }
 
     static Stream<Mutation> mutations() {

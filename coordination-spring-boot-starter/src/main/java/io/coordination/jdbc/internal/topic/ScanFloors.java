@@ -14,7 +14,7 @@ import io.coordination.jdbc.internal.sql.Sql;
  */
 record ScanFloors(String cursorTable) {
 
-    /** Returns a further condition for a column of positions. @param cursorId the id of the topic or listener */
+    /** Returns a further condition for a column of positions, given the id of its topic or listener. */
     Sql fromPosition(Dialect dialect, String column, Sql cursorId) {
         return from(dialect, column, "f.log_position", cursorId);
     }
