@@ -3,7 +3,6 @@ package io.coordination.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.ProcessId;
@@ -195,7 +194,7 @@ class PublisherTransactionTests {
                         jdbc.execute("insert into sale (seat, token) values ('" + seat + "', 0)");
                         log.append(new ProcessId("rejected", 1), TOPIC, body("order"), Headers.NONE, () -> {});
                         if (catchesFailureOfNextStatement) {
-                            catchThrowable(() -> jdbc.execute("select 1"));
+                            assertThatException().isThrownBy(() -> jdbc.execute("select 1"));
                         }
                     }))
                     .isInstanceOf(RuntimeException.class);

@@ -3,7 +3,6 @@ package io.coordination.jdbc.internal.dialect;
 import io.coordination.jdbc.internal.sql.Sql;
 import java.util.List;
 import java.util.stream.Stream;
-import org.springframework.jdbc.core.JdbcOperations;
 
 /** MariaDB's compound statement, which runs several statements in one round trip on any connection. MySQL has none. */
 final class MariaDbBlock {
@@ -12,10 +11,6 @@ final class MariaDbBlock {
     private static final String START = "/*client prepare*/ begin not atomic ";
 
     private MariaDbBlock() {}
-
-    static boolean isSupported(JdbcOperations jdbc) {
-        return jdbc.execute(RollbackBehavior::of) == RollbackBehavior.MARIADB;
-    }
 
     static Sql of(List<Sql> statements) {
         return new Sql(START).addEach(statements, "; ", sql -> sql).add("; end");

@@ -105,7 +105,11 @@ record MySqlDialect() implements Dialect {
 
     @Override
     public @Nullable Function<List<Sql>, Sql> joinWithCommit(JdbcOperations jdbc) {
-        return MariaDbBlock.isSupported(jdbc) ? MariaDbBlock::withCommit : null;
+        return isMariaDb(jdbc) ? MariaDbBlock::withCommit : null;
+    }
+
+    private static boolean isMariaDb(JdbcOperations jdbc) {
+        return jdbc.execute(RollbackBehavior::of) == RollbackBehavior.MARIADB;
     }
 
     /** Only for a delete, and only within a {@link MariaDbBlock}. */
@@ -122,7 +126,7 @@ record MySqlDialect() implements Dialect {
     @Override
     public @Nullable Sql assignPositionsSql(
             JdbcOperations jdbc, String log, String cursors, String headId, Sql firstIds) {
-        if (!MariaDbBlock.isSupported(jdbc)) {
+        if (!isMariaDb(jdbc)) {
             return null;
         }
         return MariaDbBlock.of(List.of(

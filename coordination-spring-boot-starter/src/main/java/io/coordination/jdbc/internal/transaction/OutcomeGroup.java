@@ -12,12 +12,20 @@ import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 
 /**
- * Passes the events of a transaction to its {@link TransactionOutcome}s. They share one synchronization, because
+ * Passes the events of a transaction to its outcomes. They share one synchronization, because
  * Spring sorts and calls all synchronizations for each savepoint.
  */
 final class OutcomeGroup implements TransactionSynchronization {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+
+    interface Outcome {
+        void onRollbackToEarlierSavepoint();
+
+        void onCommit();
+
+        void onCompletion(int reportedStatus);
+    }
 
     enum Order {
         /** Before the application's synchronizations, the latest outcome first. */
@@ -29,10 +37,10 @@ final class OutcomeGroup implements TransactionSynchronization {
     private final Order order;
 
     /** With JTA, another thread may complete the transaction. */
-    private final Deque<TransactionOutcome> outcomes = new ConcurrentLinkedDeque<>();
+    private final Deque<Outcome> outcomes = new ConcurrentLinkedDeque<>();
 
     /** The outcomes that no rollback to a savepoint has undone, oldest first. */
-    private final List<TransactionOutcome> intact = new ArrayList<>();
+    private final List<Outcome> intact = new ArrayList<>();
 
     /** How many outcomes were intact at each savepoint. A savepoint that is missing precedes all of them. */
     private final Map<Object, Integer> intactAtSavepoint = new HashMap<>(0);
@@ -51,7 +59,7 @@ final class OutcomeGroup implements TransactionSynchronization {
         return transaction.isOpen() ? transaction.attribute(order, register) : register.apply(transaction);
     }
 
-    void add(TransactionOutcome outcome) {
+    void add(Outcome outcome) {
         intact.add(outcome);
         if (order == Order.FIRST) {
             outcomes.addFirst(outcome);
@@ -73,19 +81,19 @@ final class OutcomeGroup implements TransactionSynchronization {
     @Override
     public void savepointRollback(Object savepoint) {
         int kept = Math.min(intact.size(), intactAtSavepoint.getOrDefault(savepoint, 0));
-        List<TransactionOutcome> undone = intact.subList(kept, intact.size());
-        undone.forEach(TransactionOutcome::onRollbackToEarlierSavepoint);
+        List<Outcome> undone = intact.subList(kept, intact.size());
+        undone.forEach(Outcome::onRollbackToEarlierSavepoint);
         undone.clear();
     }
 
     @Override
     public void afterCommit() {
-        outcomes.forEach(TransactionOutcome::onCommit);
+        outcomes.forEach(Outcome::onCommit);
     }
 
     @Override
     public void afterCompletion(int status) {
-        for (TransactionOutcome outcome : outcomes) {
+        for (Outcome outcome : outcomes) {
             try {
                 outcome.onCompletion(status);
             } catch (RuntimeException | Error failure) {

@@ -10,7 +10,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * The outcome of the work that a transaction has done so far. It differs from that of the transaction after a rollback
  * to an earlier savepoint. Thread-safe once created.
  */
-public final class TransactionOutcome {
+public final class TransactionOutcome implements OutcomeGroup.Outcome {
 
     public enum Status {
         COMMITTED,
@@ -63,15 +63,18 @@ public final class TransactionOutcome {
         return isRolledBackToSavepoint;
     }
 
-    void onRollbackToEarlierSavepoint() {
+    @Override
+    public void onRollbackToEarlierSavepoint() {
         isRolledBackToSavepoint = true;
     }
 
-    void onCommit() {
+    @Override
+    public void onCommit() {
         isCommitted = true;
     }
 
-    void onCompletion(int reportedStatus) {
+    @Override
+    public void onCompletion(int reportedStatus) {
         Consumer<Status> listener = completionListener;
         if (listener != null) {
             Status status = toStatus(reportedStatus);
