@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.ProcessId;
+import io.coordination.durable.internal.WaiverNotice;
 import io.coordination.durable.internal.Waivers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -28,14 +33,35 @@ class WaiversWalkTests {
         mutation.assertDetectedWithin(50 * SEEDS, WaiversWalk::run);
     }
 
+    /** The walks rarely get here: the publisher must forget a process, and then receive a very late notice of it. */
+    @Test
+    void noticeOfAnUnknownVersionRenewsNoWaiver() {
+        ProcessId other = new ProcessId("b", 1);
+        long now = Duration.ofMinutes(1).toNanos();
+        Waivers publisher = new Waivers(new ProcessId("a", 1));
+        publisher.onLogKnown("sales", 1);
+
+        publisher.onNotice(other, new WaiverNotice(1, 0, 0L, 2, 0, Map.of("sales", 1L), List.of()), now);
+        publisher.onNotice(other, new WaiverNotice(1, now, now, 3, 0, null, List.of()), now);
+
+        if (publisher.isWaived("sales", List.of(other), now)) {
+            throw new AssertionError("a subscriber misses a message");
+        }
+    }
+
+    @Tag("mutations")
+    @Test
+    void renewalByAnUnknownVersionIsDetected() {
+        missesMessage("a notice of an unknown version renews the waiver", "&& notice.version() == peer.version", "")
+                .assertDetectedBy(this::noticeOfAnUnknownVersionRenewsNoWaiver);
+    }
+
     static Stream<Mutation> mutations() {
         return Stream.of(
                 missesMessage("a waiver never expires", "now >= peer.validUntil", "false"),
                 missesMessage("the lease counts from the arrival of the echo", "Math.min(echo, now)", "now"),
                 missesMessage("a subscription waits for no publisher", "revokedInVersion = version;", ""),
                 missesMessage("an old notice replaces a newer one", "notice.version() > peer.version", "true"),
-                missesMessage(
-                        "a notice of an unknown version renews the waiver", "&& notice.version() == peer.version", ""),
                 missesMessage(
                         "the publisher's own subscribers do not count",
                         "!subscriberCounts.containsKey(topic);",

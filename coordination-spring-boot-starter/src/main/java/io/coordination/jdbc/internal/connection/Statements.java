@@ -34,7 +34,10 @@ public final class Statements {
 
     private final List<Runnable> afterSend = new ArrayList<>();
 
-    /** Statements that are prepended to each round trip outside a transaction. */
+    /**
+     * Statements that are prepended to each round trip outside a transaction. Such a round trip gets an explicit
+     * transaction, because the driver may split it, and the settings would end with the first part.
+     */
     private List<String> settings = List.of();
 
     public Statements(Session jdbc) {
@@ -54,12 +57,16 @@ public final class Statements {
             statements.send();
             return result;
         } catch (RuntimeException | Error failure) {
-            try {
-                jdbc.execute("rollback");
-            } catch (DataAccessException rollbackFailure) {
-                failure.addSuppressed(rollbackFailure);
-            }
+            rollBack(jdbc, failure);
             throw failure;
+        }
+    }
+
+    private static void rollBack(Session jdbc, Throwable cause) {
+        try {
+            jdbc.execute("rollback");
+        } catch (DataAccessException failure) {
+            cause.addSuppressed(failure);
         }
     }
 
@@ -127,8 +134,9 @@ public final class Statements {
     }
 
     private void add(PendingStatement statement) {
-        if (pending.isEmpty()) {
-            settings.forEach(sql -> pending.add(new PendingStatement(new Sql(sql), rows -> true, count -> {})));
+        if (pending.isEmpty() && !settings.isEmpty()) {
+            pending.add(withoutResult("begin"));
+            settings.forEach(sql -> pending.add(withoutResult(sql)));
         }
         pending.add(statement);
         if (!isPipelined) {
@@ -136,10 +144,28 @@ public final class Statements {
         }
     }
 
+    private static PendingStatement withoutResult(String sql) {
+        return new PendingStatement(new Sql(sql), rows -> true, count -> {});
+    }
+
     public void send() {
         if (pending.isEmpty()) {
             return;
         }
+        if (settings.isEmpty()) {
+            sendPending();
+            return;
+        }
+        pending.add(withoutResult("commit"));
+        try {
+            sendPending();
+        } catch (RuntimeException | Error failure) {
+            rollBack(jdbc, failure);
+            throw failure;
+        }
+    }
+
+    private void sendPending() {
         List<PendingStatement> batch = List.copyOf(pending);
         pending.clear();
         Sql joined = new Sql("").addEach(batch, "; ", PendingStatement::sql);

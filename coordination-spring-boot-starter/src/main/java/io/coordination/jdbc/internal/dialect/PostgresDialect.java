@@ -62,6 +62,13 @@ public record PostgresDialect() implements Dialect {
     private static final String USE_INDEX =
             ", set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)";
 
+    /**
+     * Plans each statement for the current size of its tables. A plan that is cached while they are empty may read a whole
+     * index, in a join or to find a list of ids. The setting exists since version 12.
+     */
+    private static final String REPLAN =
+            ", case when current_setting('plan_cache_mode', true) is not null then set_config('plan_cache_mode', 'force_custom_plan', true) end";
+
     /** Commits without waiting for a flush. A later durable commit also flushes this commit. */
     private static final String ASYNCHRONOUS_COMMIT = ", set_config('synchronous_commit', 'off', true)";
 
@@ -303,7 +310,7 @@ public record PostgresDialect() implements Dialect {
      */
     @Override
     public List<String> settingStatements(Commit commit) {
-        return List.of("select " + LOCK_TIMEOUT + USE_INDEX
+        return List.of("select " + LOCK_TIMEOUT + USE_INDEX + REPLAN
                 + ", set_config('jit', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)"
                 + commitSetting(commit));
     }

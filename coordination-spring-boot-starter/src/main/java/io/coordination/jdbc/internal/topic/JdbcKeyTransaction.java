@@ -106,8 +106,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
         List<String> existing = requested.isEmpty()
                 ? List.of()
                 : statements.query(
-                        // Without a column that no index has, a plan for a small table may scan the other index
-                        new Sql("select id, attempts from " + tables.key + " where ").add(dialect.in("id", requested)),
+                        new Sql("select id from " + tables.key + " where ").add(dialect.in("id", requested)),
                         DurableTables::mapString);
         List<Map.Entry<String, LogEntry>> messages = claimed.isEmpty()
                 ? List.of()

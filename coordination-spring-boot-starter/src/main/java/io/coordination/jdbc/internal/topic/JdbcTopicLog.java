@@ -148,8 +148,7 @@ public final class JdbcTopicLog implements TopicLog {
             return Map.of();
         }
         List<Map.Entry<String, Long>> found = tables.runWithoutTransaction(statements -> statements.query(
-                // Without a column that no index has, a plan for a small table may scan the other index
-                new Sql("select id, log_position, sender from " + tables.log + " where ")
+                new Sql("select id, log_position from " + tables.log + " where ")
                         .add(statements.dialect.in("id", keys)),
                 (row, index) -> Map.entry(row.getString(1), row.getLong(2))));
         return found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
