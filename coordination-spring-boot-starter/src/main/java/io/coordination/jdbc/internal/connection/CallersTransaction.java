@@ -143,16 +143,20 @@ public final class CallersTransaction {
      * an action {@linkplain ThreadTransaction#beforeCommit before the commit}.
      *
      * @param joinWithCommit see {@link Dialect#joinWithCommit}
+     * @param wrapper runs the statements, and may replace their failure
      */
-    public void runLast(Supplier<List<Sql>> statements, @Nullable Function<List<Sql>, Sql> joinWithCommit) {
-
-        if (joinWithCommit == null || !require().commitWith(() -> commitWith(statements.get(), joinWithCommit))) {
+    public void runLast(
+            Supplier<List<Sql>> statements,
+            @Nullable Function<List<Sql>, Sql> joinWithCommit,
+            Consumer<Runnable> wrapper) {
+        if (joinWithCommit == null
+                || !require().commitWith(() -> wrapper.accept(() -> commitWith(statements.get(), joinWithCommit)))) {
             List<Sql> remaining = statements.get();
-            runInside(jdbc -> {
+            wrapper.accept(() -> runInside(jdbc -> {
                 Statements pipeline = new Statements(jdbc);
                 remaining.forEach(pipeline::execute);
                 return pipeline.flush();
-            });
+            }));
         }
     }
 

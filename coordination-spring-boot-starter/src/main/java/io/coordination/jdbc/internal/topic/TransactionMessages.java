@@ -4,6 +4,7 @@ import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.transaction.DelayedWrite;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionSynchronization;
 
 /**
@@ -87,8 +89,8 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
         if (!isWriteScheduled) {
             isWriteScheduled = true;
             // The second step runs after the actions of other features, which have more need to be sent with the commit
-            transaction.beforeCommit(() ->
-                    transaction.beforeCommit(() -> statements.runLast(this::takeRemainingStatements, joinWithCommit)));
+            transaction.beforeCommit(() -> transaction.beforeCommit(
+                    () -> statements.runLast(this::takeRemainingStatements, joinWithCommit, this::runExplained)));
         }
     }
 
@@ -120,7 +122,7 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
     public void run(Connection connection) throws SQLException {
         List<NewMessage> messages = takeUnwritten();
         try {
-            Database.runOn(connection, jdbc -> insert(jdbc, messages));
+            Database.runOn(connection, jdbc -> runExplained(() -> insert(jdbc, messages)));
         } catch (RuntimeException failure) {
             delayedFailure = failure;
             throw failure;
@@ -130,6 +132,21 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
     @Override
     public void discard() {
         takeUnwritten();
+    }
+
+    /** Says what to do about a table that is missing or cannot be used, as {@code publish} does. */
+    private void runExplained(Runnable write) {
+        try {
+            write.run();
+        } catch (DataAccessException failure) {
+            if (SqlErrors.isRejected(failure)) {
+                inserts.outbox()
+                        .translateErrors(() -> statements.runInside(jdbc -> {
+                            throw failure;
+                        }));
+            }
+            throw failure;
+        }
     }
 
     private boolean insert(Session jdbc, List<NewMessage> messages) {

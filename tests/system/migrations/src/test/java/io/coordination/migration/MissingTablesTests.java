@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.coordination.ProcessId;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.MessageId;
+import io.coordination.causal.Outbox;
+import io.coordination.channel.Body;
 import io.coordination.discovery.Mailbox.Packet;
 import io.coordination.discovery.Registry;
 import io.coordination.durable.DurableListeners;
@@ -72,7 +74,11 @@ class MissingTablesTests {
                         () -> context.getBean(SharedStateStore.class).load("order", "1")),
                 new TableUsage("inbox", "inbox", "last_number", () -> inbox.handleOnce("board", message, () -> {})),
                 new TableUsage("inbox senders", "inbox", "sender", inbox::senders),
-                new TableUsage("outbox", "outbox", "topic", shop::sell),
+                new TableUsage(
+                        "outbox",
+                        "outbox",
+                        "topic",
+                        () -> context.getBean(Outbox.class).add(message.sender(), "sales", Body.of(new byte[1]))),
                 new TableUsage("durable topics", "outbox_log", "payload", shop::sell),
                 new TableUsage(
                         "listeners", "outbox_cursor", "seen_at", context.getBean(DurableListeners.class)::backlogs),
