@@ -46,7 +46,9 @@ public interface CrossInstanceSynchronizer extends AutoCloseable {
     }
 
     /**
-     * Delivers the messages of a topic to a subscriber from now on, until the subscription is closed.
+     * Delivers the messages of a topic to a subscriber from now on, until the subscription is closed. After the start,
+     * the first subscriber of a durable topic blocks until the other instances know of it. That takes a round trip, or
+     * up to 6 s if one of them does not answer.
      *
      * @throws IllegalArgumentException if a subscriber with this name already exists, or if the subscriber has a
      *     {@link StateTransfer} and is added after {@link #start}

@@ -87,21 +87,27 @@ final class DurablePublisher {
         MessageLog.Entry entry =
                 log.appendWithOutboxRow(sender.self, message.topic(), message.payload(), headersOf(message));
         return new Stored(
-                isCommitted -> sender.queue.onTransactionEnded(message.withRow(entry.row()), isCommitted),
+                isCommitted ->
+                        sender.queue.onTransactionEnded(message.withRow(entry.row()), isStored(entry, isCommitted)),
                 toResult(log, message, entry));
     }
 
     private Stored addToLog(MessageLog log, PendingMessage message) {
         MessageLog.Entry entry = log.append(sender.self, message.topic(), message.payload(), headersOf(message));
         Consumer<Boolean> onOutcome = isCommitted -> {
+            boolean isStored = isStored(entry, isCommitted);
             // A subscriber that was added before the commit must receive the message too
-            if (isCommitted && !needsBroadcast(log, message.topic())) {
+            if (isStored && !needsBroadcast(log, message.topic())) {
                 completeWithoutBroadcast(message, entry.id());
             } else {
-                sender.queue.onTransactionEnded(message.withRow(entry.row()), isCommitted);
+                sender.queue.onTransactionEnded(message.withRow(entry.row()), isStored);
             }
         };
         return new Stored(onOutcome, toResult(log, message, entry));
+    }
+
+    private static boolean isStored(MessageLog.Entry entry, boolean isCommitted) {
+        return isCommitted && !entry.isUndone().getAsBoolean();
     }
 
     private boolean needsBroadcast(MessageLog log, String topic) {

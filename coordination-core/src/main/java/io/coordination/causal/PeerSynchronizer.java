@@ -3,6 +3,8 @@ package io.coordination.causal;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.causal.PublicationQueue.Publication;
+import io.coordination.causal.SyncMessage.CutRequest;
+import io.coordination.causal.internal.MessageLog;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Member;
@@ -32,6 +34,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private static final Duration SHORT_SHUTDOWN_TIMEOUT = Duration.ofMillis(250);
 
     private final @Nullable Channel channel;
+    private final @Nullable MessageLog log;
     private final Observers<MessageObserver> observers;
     private final RefusalFactory refusalFactory;
     private final PayloadSerializer serializer;
@@ -48,6 +51,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     PeerSynchronizer(SynchronizerBuilder builder) {
         channel = builder.channel;
+        log = builder.outbox instanceof MessageLog messageLog ? messageLog : null;
         observers = builder.allObservers();
         refusalFactory = new RefusalFactory(observers);
         serializer = new PayloadSerializer(builder.codec, refusalFactory, builder.messaging);
@@ -241,11 +245,21 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     // ---- steps
 
     private void onReceived(ProcessId from, List<SyncMessage> messages) {
+        List<SyncMessage> admitted = withoutEarlyJoin(from, messages);
         stepper.act(now -> {
             if (isStarted) {
-                broadcast.onReceived(from, messages, now);
+                broadcast.onReceived(from, admitted, now);
             }
         });
+    }
+
+    /** A process that has joined must get every durable message. It repeats its request until it is admitted. */
+    private List<SyncMessage> withoutEarlyJoin(ProcessId from, List<SyncMessage> messages) {
+        return log == null || messages.stream().noneMatch(CutRequest.class::isInstance) || log.admit(from)
+                ? messages
+                : messages.stream()
+                        .filter(message -> !(message instanceof CutRequest))
+                        .toList();
     }
 
     private void onReceived(ProcessId from, StopNotice notice) {

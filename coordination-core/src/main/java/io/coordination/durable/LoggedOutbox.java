@@ -43,16 +43,22 @@ final class LoggedOutbox implements Outbox, MessageLog {
     }
 
     @Override
+    public boolean admit(ProcessId newcomer) {
+        return topics.waivers.admit(newcomer);
+    }
+
+    @Override
     public Entry append(ProcessId owner, String topic, Body payload, Headers headers) {
         AddedMessage added = log.append(owner, topic, payload, headers, () -> topics.onCommit(topic));
         String key = added.row().key();
-        return new Entry(key, added.id(), new Row(WITHOUT_ROW + key, owner, null, topic, payload, headers));
+        return new Entry(
+                key, added.id(), new Row(WITHOUT_ROW + key, owner, null, topic, payload, headers), added.isUndone());
     }
 
     @Override
     public Entry appendWithOutboxRow(ProcessId owner, String topic, Body payload, Headers headers) {
         AddedMessage added = log.add(owner, topic, payload, headers, () -> topics.onCommit(topic));
-        return new Entry(added.row().key(), added.id(), added.row());
+        return new Entry(added.row().key(), added.id(), added.row(), added.isUndone());
     }
 
     @Override
@@ -65,12 +71,10 @@ final class LoggedOutbox implements Outbox, MessageLog {
         return add(owner, topic, payload, Headers.NONE);
     }
 
+    /** Called only while the log does not exist. */
     @Override
     public Row add(ProcessId owner, String topic, Body payload, Map<String, String> headers) {
-        return exists()
-                ? appendWithOutboxRow(owner, topic, payload, Headers.of(headers))
-                        .row()
-                : outbox.add(owner, topic, payload, headers);
+        return outbox.add(owner, topic, payload, headers);
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Stores the messages of durable topics in commit order. A message is written without a position, and is assigned one
@@ -40,8 +41,19 @@ public interface TopicLog {
         throw new UnsupportedOperationException(getClass().getName() + " must implement append.");
     }
 
-    /** @hidden */
-    record AddedMessage(Outbox.Row row, MessageId id) {}
+    /**
+     * A message that has been added.
+     *
+     * @param isUndone tells after the commit whether a rollback to a savepoint has removed the message
+     * @hidden
+     */
+    record AddedMessage(Outbox.Row row, MessageId id, BooleanSupplier isUndone) {
+
+        /** Describes a message that shares the outcome of its transaction. */
+        public AddedMessage(Outbox.Row row, MessageId id) {
+            this(row, id, () -> false);
+        }
+    }
 
     /** Records that a process writes all its durable messages to this log. The record is kept for a day. */
     void announce(ProcessId writer);

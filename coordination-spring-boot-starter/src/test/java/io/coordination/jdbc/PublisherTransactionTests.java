@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
@@ -63,6 +64,7 @@ class PublisherTransactionTests {
     private final TransactionTemplate transaction;
     private final JdbcTopicTables tables;
     private final TopicLog log;
+    private final List<TopicLog.AddedMessage> published = new CopyOnWriteArrayList<>();
 
     PublisherTransactionTests(RealDatabase database) {
         this.database = database;
@@ -147,6 +149,22 @@ class PublisherTransactionTests {
         });
 
         assertThat(payloads()).containsExactly("before", "after");
+        assertThat(published)
+                .extracting(message -> message.isUndone().getAsBoolean())
+                .containsExactly(false, true, false);
+    }
+
+    @Test
+    void failedRollbackToASavepointLosesNoMessage() {
+        transaction.executeWithoutResult(status -> jdbc.execute((Connection connection) -> {
+            Savepoint released = connection.setSavepoint();
+            connection.releaseSavepoint(released);
+            publish("kept");
+            assertThatException().isThrownBy(() -> connection.rollback(released));
+            return true;
+        }));
+
+        assertThat(payloads()).containsExactly("kept");
     }
 
     @Test
@@ -284,7 +302,7 @@ class PublisherTransactionTests {
     }
 
     private void publish(String payload) {
-        log.append(WEB, TOPIC, body(payload), Headers.NONE, () -> {});
+        published.add(log.append(WEB, TOPIC, body(payload), Headers.NONE, () -> {}));
     }
 
     private List<String> payloads() {

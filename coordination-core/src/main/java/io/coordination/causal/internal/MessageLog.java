@@ -8,6 +8,7 @@ import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /**
  * An outbox that has a log beside it, from which most subscribers read durable messages. Such a message needs the
@@ -20,6 +21,12 @@ public interface MessageLog {
 
     /** Whether this process and the given ones read the topic only from the log. Does not block. */
     boolean isSufficient(String topic, List<ProcessId> receivers);
+
+    /**
+     * Returns whether a process may join through this one now, because every publisher broadcasts its messages. If
+     * not, the call asks them to. Does not block.
+     */
+    boolean admit(ProcessId newcomer);
 
     /** Writes a message to the log, in the calling thread's transaction. */
     Entry append(ProcessId owner, String topic, Body payload, Headers headers);
@@ -35,6 +42,7 @@ public interface MessageLog {
      *
      * @param key its key in the log
      * @param row what the outbox needs to number the message for the broadcast, even if it has no such row
+     * @param isUndone tells after the commit whether a rollback to a savepoint has removed the message
      */
-    record Entry(String key, MessageId id, Outbox.Row row) {}
+    record Entry(String key, MessageId id, Outbox.Row row, BooleanSupplier isUndone) {}
 }

@@ -16,7 +16,6 @@ import io.coordination.time.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +52,11 @@ public final class WaiverExchange {
 
     public boolean isWaived(String topic, List<ProcessId> receivers) {
         return stepper.take(now -> waivers.isWaived(topic, receivers, now));
+    }
+
+    /** See {@link Waivers#admit}. */
+    public boolean admit(ProcessId newcomer) {
+        return stepper.take(now -> waivers.admit(newcomer, now));
     }
 
     /** See {@link Waivers#onLogKnown}. */
@@ -94,12 +98,9 @@ public final class WaiverExchange {
     }
 
     private void onMemberChanged(MemberChange change) {
-        stepper.act(now -> {
-            Optional.ofNullable(change.unlinked()).ifPresent(waivers::onUnlinked);
-            Optional.ofNullable(change.linked()).ifPresent(process -> waivers.onLinked(process, now));
-        });
-        if (change.linked() != null) {
-            sendToAll();
+        ProcessId linked = change.linked();
+        if (linked != null) {
+            send(linked);
         }
     }
 

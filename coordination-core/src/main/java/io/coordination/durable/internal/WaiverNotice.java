@@ -1,13 +1,10 @@
 package io.coordination.durable.internal;
 
-import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param version rises when the sender's waivers change
  * @param knownVersion the receiver's version that the sender obeys, or {@link #LEAVING}
  * @param waivers the id of the log for each waived topic, or null if the receiver knows this version
- * @param newcomers the processes that have recently linked with the sender
  */
 public record WaiverNotice(
         long to,
@@ -29,16 +25,13 @@ public record WaiverNotice(
         @Nullable Long echo,
         long version,
         long knownVersion,
-        @Nullable Map<String, Long> waivers,
-        List<ProcessId> newcomers) {
+        @Nullable Map<String, Long> waivers) {
 
     /** Says that the sender no longer relies on any waiver. */
     static final long LEAVING = Long.MAX_VALUE;
 
-    /** So many topic names fit into one message beside the newcomers. Further topics are not waived. */
+    /** So many topic names fit into one message. Further topics are not waived. */
     static final int MAX_TOPICS = 100;
-
-    static final int MAX_NEWCOMERS = 50;
 
     private static final int MAX_TOPIC_LENGTH = 128;
     private static final int HAS_ECHO = 1;
@@ -61,11 +54,6 @@ public record WaiverNotice(
                 writer.signed(log);
             });
         }
-        writer.number(newcomers.size(), MAX_NEWCOMERS);
-        newcomers.forEach(process -> {
-            writer.text(process.nodeId(), ProcessId.LONGEST_NODE_ID);
-            writer.number(process.incarnation(), Long.MAX_VALUE);
-        });
         return writer.body();
     }
 
@@ -78,8 +66,7 @@ public record WaiverNotice(
                 (flags & HAS_ECHO) == 0 ? null : reader.signed(),
                 reader.number(Long.MAX_VALUE),
                 reader.number(Long.MAX_VALUE),
-                (flags & HAS_WAIVERS) == 0 ? null : readWaivers(reader),
-                readNewcomers(reader));
+                (flags & HAS_WAIVERS) == 0 ? null : readWaivers(reader));
         reader.end();
         return notice;
     }
@@ -90,17 +77,5 @@ public record WaiverNotice(
             waivers.put(reader.text(MAX_TOPIC_LENGTH), reader.signed());
         }
         return waivers;
-    }
-
-    private static List<ProcessId> readNewcomers(WireReader reader) throws MalformedMessageException {
-        List<ProcessId> newcomers = new ArrayList<>();
-        for (long left = reader.number(MAX_NEWCOMERS); left > 0; left--) {
-            String node = reader.text(ProcessId.LONGEST_NODE_ID);
-            if (node.isBlank()) {
-                throw reader.malformed("a node id is blank");
-            }
-            newcomers.add(new ProcessId(node, reader.number(Long.MAX_VALUE)));
-        }
-        return newcomers;
     }
 }

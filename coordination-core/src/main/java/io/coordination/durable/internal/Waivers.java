@@ -3,12 +3,8 @@ package io.coordination.durable.internal;
 import io.coordination.ProcessId;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A waiver is a lease. The publisher counts it from before it sent its own last notice that the other process has
  * echoed. A new subscriber revokes the waiver, and the revocation is in force when each publisher has confirmed it, or
- * its lease has ended. A lost notice therefore causes at worst an unnecessary broadcast.
+ * its lease has ended.
+ *
+ * <p>A new process joins through one other process, and a publisher may not know of it yet. So that other process
+ * revokes all its waivers for a while, and lets the newcomer join only when the revocation is in force.
  *
  * <p>A pure state machine. Not thread-safe.
  */
@@ -43,7 +42,6 @@ public final class Waivers {
         long version;
         Map<String, Long> waivers = Map.of();
         long validUntil = Long.MIN_VALUE;
-        List<ProcessId> newcomers = List.of();
 
         // The waivers of this process, on which it relies
         @Nullable
@@ -59,9 +57,10 @@ public final class Waivers {
     private final SortedMap<String, Long> logs = new TreeMap<>();
     private final Map<String, Integer> subscriberCounts = new HashMap<>();
 
-    /** The times at which processes have linked, the latest last. */
-    private final Map<ProcessId, Long> newcomers = new LinkedHashMap<>();
+    /** The process that has last asked to join through this one, until every publisher knows of it. */
+    private @Nullable ProcessId newcomer;
 
+    private long newcomerKnownAt;
     private Map<String, Long> ownWaivers = Map.of();
     private long version = 1;
     private long revokedInVersion;
@@ -71,13 +70,10 @@ public final class Waivers {
         this.self = self;
     }
 
-    /** Whether this process, the given ones and their newcomers read the topic only from the same log. */
+    /** Whether this process and the given ones read the topic only from the same log. */
     public boolean isWaived(String topic, List<ProcessId> receivers, long now) {
-        Set<ProcessId> others = new HashSet<>(receivers);
-        receivers.stream().map(peers::get).filter(Objects::nonNull).forEach(peer -> others.addAll(peer.newcomers));
-        others.remove(self);
         Long log = logs.get(topic);
-        for (ProcessId other : others) {
+        for (ProcessId other : receivers) {
             Peer peer = peers.get(other);
             if (log == null || peer == null || now >= peer.validUntil || !log.equals(peer.waivers.get(topic))) {
                 return false;
@@ -113,9 +109,19 @@ public final class Waivers {
         subscriberCounts.computeIfPresent(topic, (name, count) -> count == 1 ? null : count - 1);
     }
 
+    /** Returns whether the process may join through this one now. Otherwise, it has to ask again. */
+    public boolean admit(ProcessId process, long now) {
+        newcomer = process;
+        newcomerKnownAt = now + NEWCOMER_NANOS;
+        updateOwnWaivers();
+        return revocationEndsAt() <= now;
+    }
+
     private void updateOwnWaivers() {
+        boolean mayOverlookNewcomer =
+                newcomer != null && !peers.keySet().stream().allMatch(newcomer::equals);
         Map<String, Long> present = logs.entrySet().stream()
-                .filter(log -> !subscriberCounts.containsKey(log.getKey()))
+                .filter(log -> !mayOverlookNewcomer && !subscriberCounts.containsKey(log.getKey()))
                 .limit(WaiverNotice.MAX_TOPICS)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         if (present.equals(ownWaivers)) {
@@ -140,19 +146,6 @@ public final class Waivers {
 
     // ---- notices
 
-    /** A new process can join through this one before it has linked with a publisher, which must not skip it. */
-    public void onLinked(ProcessId process, long now) {
-        newcomers.remove(process);
-        newcomers.put(process, now);
-        if (newcomers.size() > WaiverNotice.MAX_NEWCOMERS) {
-            newcomers.remove(newcomers.keySet().iterator().next());
-        }
-    }
-
-    public void onUnlinked(ProcessId process) {
-        newcomers.remove(process);
-    }
-
     public WaiverNotice noticeFor(ProcessId process, long now) {
         Peer peer = peers.getOrDefault(process, new Peer());
         return new WaiverNotice(
@@ -161,8 +154,7 @@ public final class Waivers {
                 peer.lastSentAt,
                 version,
                 isLeaving ? WaiverNotice.LEAVING : peer.version,
-                peer.knownVersion == version ? null : ownWaivers,
-                List.copyOf(newcomers.keySet()));
+                peer.knownVersion == version ? null : ownWaivers);
     }
 
     /** Returns whether the sender should get a notice at once. */
@@ -170,11 +162,15 @@ public final class Waivers {
         if (notice.to() != self.incarnation()) {
             return false;
         }
-        Peer peer = peers.computeIfAbsent(from, process -> new Peer());
+        Peer peer = peers.get(from);
+        if (peer == null) {
+            peer = new Peer();
+            peers.put(from, peer);
+            updateOwnWaivers();
+        }
         if (peer.lastSentAt == null || notice.sentAt() >= peer.lastSentAt) {
             peer.lastSentAt = notice.sentAt();
             peer.knownVersion = notice.knownVersion();
-            peer.newcomers = notice.newcomers();
         }
         peer.reliesUntil = now + LEASE_NANOS + MARGIN_NANOS;
 
@@ -194,7 +190,7 @@ public final class Waivers {
     /** Called once in each renewal interval. */
     public void tick(long now) {
         peers.values().removeIf(peer -> peer.reliesUntil <= now);
-        newcomers.values().removeIf(linkedAt -> now - linkedAt >= NEWCOMER_NANOS);
+        newcomer = now < newcomerKnownAt ? newcomer : null;
         updateOwnWaivers();
     }
 

@@ -2,14 +2,19 @@ package io.coordination.spring.autoconfigure;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.MessageRefusedException;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
 import io.coordination.jdbc.StoreBackedInstances;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.LongSupplier;
@@ -19,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** A durable message is broadcast only while some subscriber of a linked instance does not read the log. */
@@ -55,6 +61,7 @@ class DurableBroadcastTests {
         publishAndAwait(messages, "only in the log");
         assertThat(listener.getBean(Mails.class).mailed).endsWith("only in the log");
 
+        List<CompletionStage<MessageId>> undone = new ArrayList<>();
         for (ApplicationContext instance : List.of(listener, publisher)) {
             List<String> late = new CopyOnWriteArrayList<>();
             Subscriber<String> subscriber = Subscriber.of("sales", String.class, message -> late.add(message.payload()))
@@ -64,6 +71,7 @@ class DurableBroadcastTests {
                     .getBean(TransactionTemplate.class)
                     .execute(status -> {
                         var unused = messages.publish("sales", "committed after the subscription");
+                        undone.add(publishAndUndo(publisher));
                         return instance.getBean(CrossInstanceSynchronizer.class).subscribe(subscriber);
                     });
             publishAndAwait(messages, "published after the subscription");
@@ -74,6 +82,11 @@ class DurableBroadcastTests {
             subscription.close();
             awaitMessagesWithoutBroadcast(messages);
         }
+
+        assertThat(undone)
+                .allSatisfy(stage -> assertThatException()
+                        .isThrownBy(stage.toCompletableFuture()::join)
+                        .withCauseInstanceOf(MessageRefusedException.class));
 
         // This instance does not know that the topic is durable, so its listener is on the broadcast
         ApplicationContext unaware =
@@ -101,6 +114,15 @@ class DurableBroadcastTests {
         }
 
         assertThat(shop.getBean(Mails.class).mailed).endsWith("beside the full broadcast");
+    }
+
+    private static CompletionStage<MessageId> publishAndUndo(ApplicationContext instance) {
+        JdbcTemplate jdbc = instance.getBean(JdbcTemplate.class);
+        jdbc.execute("savepoint own");
+        CompletionStage<MessageId> stage =
+                instance.getBean(CrossInstanceSynchronizer.class).publish("sales", "undone");
+        jdbc.execute("rollback to savepoint own");
+        return stage;
     }
 
     /** The clock of a process counts the messages that it has broadcast. */

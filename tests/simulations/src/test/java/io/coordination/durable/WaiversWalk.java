@@ -12,14 +12,16 @@ import java.util.stream.IntStream;
 
 /**
  * Runs the {@link Waivers} of three processes over links that lose, repeat and delay their notices, while subscribers
- * come and go and processes restart. No process may skip the broadcast for a subscriber whose subscription has returned.
+ * come and go, processes restart, and newcomers that no publisher knows join through them. No process may skip the broadcast for a subscriber whose subscription has returned.
  */
 final class WaiversWalk {
 
     private static final String TOPIC = "sales";
     private static final long STEP_NANOS = Duration.ofMillis(100).toNanos();
+    private static final ProcessId NEWCOMER = new ProcessId("new", 1);
+    private static final long RELAY_NANOS = Duration.ofSeconds(15).toNanos();
     private static final int STEPS = 1_500;
-    private static final int HEALTHY_STEPS = 200;
+    private static final int HEALTHY_STEPS = 400;
 
     private record Packet(ProcessId from, int to, WaiverNotice notice, long arrival) {}
 
@@ -42,6 +44,10 @@ final class WaiversWalk {
         long nextTickAt = now;
         boolean hasSubscriber;
         boolean hasSubscribed;
+        boolean hasNewcomer;
+
+        /** Until then, publishers may reach the newcomer only through this process. */
+        long relaysUntil = Long.MIN_VALUE;
 
         Node(int index, long log) {
             self = new ProcessId("n" + index, ++incarnations);
@@ -75,6 +81,8 @@ final class WaiversWalk {
         int choice = random.nextInt(300);
         if (choice == 0) {
             nodes[index] = new Node(index, random.nextInt(5) == 0 ? 2 : 1);
+        } else if (choice == 299 && random.nextInt(4) == 0) {
+            node.hasNewcomer = true;
         } else if (choice < 8 && !node.hasSubscriber) {
             node.hasSubscriber = true;
             node.waivers.addSubscriber(TOPIC);
@@ -98,11 +106,16 @@ final class WaiversWalk {
                 node.waivers.tick(node.time());
                 sendToAll(node);
             }
+            if (node.hasNewcomer && node.waivers.admit(NEWCOMER, node.time())) {
+                node.hasNewcomer = false;
+                node.relaysUntil = now + RELAY_NANOS;
+            }
             node.hasSubscribed |= node.hasSubscriber && node.waivers.revocationEndsAt() <= node.time();
         }
         for (Node publisher : nodes) {
             for (Node receiver : nodes) {
-                if (receiver.hasSubscribed && skipsBroadcast(publisher, receiver)) {
+                boolean relays = now < receiver.relaysUntil && !publisher.equals(receiver);
+                if ((receiver.hasSubscribed || relays) && skipsBroadcast(publisher, receiver)) {
                     throw new AssertionError("a subscriber misses a message");
                 } else if (receiver.log != publisher.log && skipsBroadcast(publisher, receiver)) {
                     throw new AssertionError("an instance with another log misses a message");

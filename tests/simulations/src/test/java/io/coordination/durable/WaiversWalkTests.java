@@ -41,8 +41,8 @@ class WaiversWalkTests {
         Waivers publisher = new Waivers(new ProcessId("a", 1));
         publisher.onLogKnown("sales", 1);
 
-        publisher.onNotice(other, new WaiverNotice(1, 0, 0L, 2, 0, Map.of("sales", 1L), List.of()), now);
-        publisher.onNotice(other, new WaiverNotice(1, now, now, 3, 0, null, List.of()), now);
+        publisher.onNotice(other, new WaiverNotice(1, 0, 0L, 2, 0, Map.of("sales", 1L)), now);
+        publisher.onNotice(other, new WaiverNotice(1, now, now, 3, 0, null), now);
 
         if (publisher.isWaived("sales", List.of(other), now)) {
             throw new AssertionError("a subscriber misses a message");
@@ -66,6 +66,8 @@ class WaiversWalkTests {
                         "the publisher's own subscribers do not count",
                         "!subscriberCounts.containsKey(topic);",
                         "true;"),
+                missesMessage("a newcomer joins at once", "return revocationEndsAt() <= now;", "return true;"),
+                missesMessage("a newcomer revokes nothing", "newcomer = process;", ""),
                 missesMessage("a notice for an earlier process counts", "notice.to() != self.incarnation()", "false"),
                 new Mutation(
                         "any log is the same",

@@ -197,17 +197,17 @@ public final class CallersTransaction {
         };
         Sql checked = dialect.failUnlessChanged(delete, 1);
         Function<List<Sql>, Sql> joinWithCommit = dialect.joinWithCommit(jdbc);
-        boolean isScheduled = checked != null
-                && joinWithCommit != null
-                && (dialect.abortsAfterFailure()
-                        ? require()
-                                .commitWith(() -> runExplained(
-                                        () -> runInside(last ->
-                                                execute(last, joinWithCommit.apply(dialect.usingIndexes(checked)))),
-                                        failure))
-                        : require()
-                                .commitWithCheck(
-                                        new LastStatement(checked, refusal -> explain(refusal, failure), deleteAlone)));
+        boolean isScheduled;
+        if (checked == null || joinWithCommit == null) {
+            isScheduled = false;
+        } else if (dialect.abortsAfterFailure()) {
+            Sql deleteAndCommit = joinWithCommit.apply(dialect.usingIndexes(checked));
+            Runnable commit = () -> runInside(last -> execute(last, deleteAndCommit));
+            isScheduled = require().commitWith(() -> runExplained(commit, failure));
+        } else {
+            LastStatement last = new LastStatement(checked, refusal -> explain(refusal, failure), deleteAlone);
+            isScheduled = require().commitWithCheck(last);
+        }
         if (!isScheduled) {
             deleteAlone.run();
         }

@@ -356,21 +356,28 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return false;
     }
 
-    /** Runs an insert, and returns what {@link #updateOwnRows} needs besides the ids to find its rows. */
-    default List<String> insertOwnRows(JdbcOperations jdbc, Sql insert) {
+    /** Runs an insert, and returns the addresses by which {@link #updateOwnRows} finds its rows, in the order of the ids. */
+    default List<String> insertOwnRows(JdbcOperations jdbc, Sql insert, List<String> ids) {
         jdbc.update(insert.text(), insert.values());
-        return List.of();
+        return ids;
     }
 
     /**
-     * Returns statements that update rows which this transaction has inserted. Under {@code SERIALIZABLE}, they
-     * conflict with no other transaction. If there is only one, its update count is the number of rows.
+     * Updates rows that this transaction has inserted, and returns the ids of those that still exist. Under
+     * {@code SERIALIZABLE}, that conflicts with no other transaction.
      */
-    default List<Sql> updateOwnRows(String table, Sql assignment, List<String> ids, List<String> addresses) {
-        return List.of(new Sql("update " + tableReferenceById(table) + " set ")
+    default List<String> updateOwnRows(
+            JdbcOperations jdbc, String table, Sql assignment, List<String> ids, List<String> addresses) {
+        Sql condition = new Sql(" where ").add(in("id", ids));
+        Sql update = new Sql("update " + tableReferenceById(table) + " set ")
                 .add(assignment)
-                .add(" where ")
-                .add(in("id", ids)));
+                .add(condition);
+        return jdbc.update(update.text(), update.values()) == ids.size()
+                ? ids
+                : query(
+                        jdbc,
+                        new Sql("select id from " + tableReferenceById(table)).add(condition),
+                        (row, index) -> row.getString(1));
     }
 
     /** Updates rows by key, using a query plan for the current table size. Returns the row count. */

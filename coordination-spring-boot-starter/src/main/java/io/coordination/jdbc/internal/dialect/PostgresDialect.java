@@ -390,19 +390,42 @@ public record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public List<String> insertOwnRows(JdbcOperations jdbc, Sql insert) {
+    public List<String> insertOwnRows(JdbcOperations jdbc, Sql insert, List<String> ids) {
         return jdbc.query(
                 insert.text() + " returning cast(ctid as text)", (row, index) -> row.getString(1), insert.values());
     }
 
     /** Finds the rows by their physical addresses, because a scan of the table or of an index takes predicate locks. */
     @Override
-    public List<Sql> updateOwnRows(String table, Sql assignment, List<String> ids, List<String> addresses) {
-        return usingIndexes(new Sql("update " + table + " set ")
+    public List<String> updateOwnRows(
+            JdbcOperations jdbc, String table, Sql assignment, List<String> ids, List<String> addresses) {
+        Sql update = new Sql("update " + table + " set ")
                 .add(assignment)
                 .add(" where ctid = any(cast(cast(? as text[]) as tid[])) and ", (Object)
                         addresses.toArray(String[]::new))
-                .add(in("id || ''", ids)));
+                .add(in("id || ''", ids))
+                .add(" returning id");
+        List<Sql> steps = usingIndexes(update);
+
+        if (!canPipeline(jdbc)) {
+            jdbc.execute(steps.get(0).text());
+            List<String> updated = jdbc.query(update.text(), (row, index) -> row.getString(1), update.values());
+            jdbc.execute(steps.get(2).text());
+            return updated;
+        }
+        return queryAfterSetting(jdbc, new Sql("").addEach(steps, "; ", step -> step));
+    }
+
+    /** Runs several statements in one round trip, and returns the rows of the second. */
+    private static List<String> queryAfterSetting(JdbcOperations jdbc, Sql statements) {
+        return Objects.requireNonNull(jdbc.execute(statements.text(), (PreparedStatement statement) -> {
+            new ArgumentPreparedStatementSetter(statements.values()).setValues(statement);
+            statement.execute();
+            statement.getMoreResults();
+            try (ResultSet rows = statement.getResultSet()) {
+                return new RowMapperResultSetExtractor<>((row, index) -> row.getString(1)).extractData(rows);
+            }
+        }));
     }
 
     @Override
@@ -474,14 +497,7 @@ public record PostgresDialect() implements Dialect {
                 .add(") as asked(" + columns + ") where exists (" + sameRow + " for update skip locked) or not exists ("
                         + sameRow + " offset 0)" + raiseOnConflict(first) + " returning id");
         String settings = "select set_config('lock_timeout', '50ms', true)" + USE_INDEX + ASYNCHRONOUS_COMMIT;
-        return Objects.requireNonNull(jdbc.execute(settings + "; " + upsert.text(), (PreparedStatement statement) -> {
-            new ArgumentPreparedStatementSetter(upsert.values()).setValues(statement);
-            statement.execute();
-            statement.getMoreResults();
-            try (ResultSet rows = statement.getResultSet()) {
-                return new RowMapperResultSetExtractor<>((row, index) -> row.getString(1)).extractData(rows);
-            }
-        }));
+        return queryAfterSetting(jdbc, new Sql(settings + "; ").add(upsert));
     }
 
     /** Above {@code READ COMMITTED} it does not wait, because the statement takes the snapshot before the wait. */

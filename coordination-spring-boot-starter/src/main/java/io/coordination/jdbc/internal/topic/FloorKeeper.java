@@ -13,9 +13,6 @@ final class FloorKeeper {
     /** Floors are raised after this many messages, because each update leaves a dead row too. */
     private static final long STEP = 256;
 
-    /** Covers the due times that a poll backdates to order its keys, and small corrections of the database's clock. */
-    private static final long MARGIN_MICROS = 100_000;
-
     private static final long VERIFICATION_INTERVAL_NANOS =
             Duration.ofMinutes(1).toNanos();
 
@@ -28,7 +25,7 @@ final class FloorKeeper {
     // Guarded by the lock
     private @Nullable Horizon horizon;
     private long raisedAtProgress;
-    private long verifiedAt = System.nanoTime();
+    private long verifiedAt = System.nanoTime() - VERIFICATION_INTERVAL_NANOS;
 
     FloorKeeper(DurableTables tables) {
         this.tables = tables;
@@ -87,7 +84,7 @@ final class FloorKeeper {
                         "log_position",
                         "listener_id = c.id",
                         tables.floors.fromPosition(dialect, "log_position", id)))
-                .add("), least(?, ", passed.time() - MARGIN_MICROS)
+                .add("), least(?, ", passed.time() - ScanFloors.MARGIN_MICROS)
                 .add(min(
                         tables.log,
                         "committed_at",

@@ -45,16 +45,18 @@ public final class JdbcTopicLog implements TopicLog {
     @Override
     public AddedMessage add(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
 
-        return write(new NewMessage(newRow(owner, topic, payload, headers), outbox.nextTimestamp(), true), onCommit);
+        return write(newMessage(owner, topic, payload, headers, true), onCommit);
     }
 
     @Override
     public AddedMessage append(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
-        return write(new NewMessage(newRow(owner, topic, payload, headers), outbox.nextTimestamp(), false), onCommit);
+        return write(newMessage(owner, topic, payload, headers, false), onCommit);
     }
 
-    private Outbox.Row newRow(ProcessId owner, String topic, Body payload, Headers headers) {
-        return new Outbox.Row(outbox.keys.newLoggedKey(outbox.nextTimestamp()), owner, null, topic, payload, headers);
+    private NewMessage newMessage(ProcessId owner, String topic, Body payload, Headers headers, boolean hasOutboxRow) {
+        long number = outbox.nextTimestamp();
+        Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload, headers);
+        return new NewMessage(row, number, hasOutboxRow);
     }
 
     private AddedMessage write(NewMessage message, Runnable onCommit) {
@@ -78,7 +80,8 @@ public final class JdbcTopicLog implements TopicLog {
             outbox.translateErrors(() -> outbox.transaction.runOutside(jdbc -> insertAlone(jdbc, message)));
             onCommit.run();
         }
-        return new AddedMessage(message.row(), new MessageId(message.row().owner(), message.number()));
+        return new AddedMessage(
+                message.row(), new MessageId(message.row().owner(), message.number()), message.isUndone()::get);
     }
 
     private boolean insertAlone(Session jdbc, NewMessage message) {

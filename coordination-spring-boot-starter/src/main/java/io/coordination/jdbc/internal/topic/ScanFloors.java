@@ -14,14 +14,24 @@ import io.coordination.jdbc.internal.sql.Sql;
  */
 record ScanFloors(String cursorTable) {
 
+    /**
+     * How far a floor stays behind the clock. That covers the due times that a poll backdates to order its keys, and
+     * small corrections of the database's clock.
+     */
+    static final long MARGIN_MICROS = 100_000;
+
     /** Returns a further condition for a column of positions, given the id of its topic or listener. */
     Sql fromPosition(Dialect dialect, String column, Sql cursorId) {
         return from(dialect, column, "f.log_position", cursorId);
     }
 
-    /** Returns a further condition for a column of times. It has no effect while the clock is behind the floor. */
+    /** Returns a further condition for a column of times. A clock that is set back writes rows below the floor, so the condition has no effect until the clock has passed it by the margin. */
     Sql fromTime(Dialect dialect, String column, Sql cursorId) {
-        return from(dialect, column, "case when f.seen_at < " + dialect.now() + " then f.seen_at end", cursorId);
+        return from(
+                dialect,
+                column,
+                "case when f.seen_at + " + MARGIN_MICROS + " < " + dialect.now() + " then f.seen_at end",
+                cursorId);
     }
 
     private Sql from(Dialect dialect, String column, String floor, Sql cursorId) {

@@ -14,8 +14,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -45,15 +48,16 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
     private int unwrittenBytes;
     private @Nullable DelayedWrite delay;
 
-    /** The rows that need a new timestamp, one entry for each insert. */
-    private final List<WrittenRows> unstamped = new ArrayList<>();
+    /** The rows that need a new timestamp. */
+    private final List<WrittenRow> unstamped = new ArrayList<>();
 
     private boolean isWriteScheduled;
 
     /** The failure of an insert whose messages {@code publish} had already accepted. The application may have caught it. */
     private @Nullable RuntimeException delayedFailure;
 
-    private record WrittenRows(List<String> keys, List<String> addresses) {}
+    /** @param address see {@link Dialect#insertOwnRows} */
+    private record WrittenRow(String key, String address, AtomicBoolean isUndone) {}
 
     private TransactionMessages(MessageInserts inserts, Session jdbc, ThreadTransaction transaction) {
         this.inserts = inserts;
@@ -131,7 +135,7 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
 
     @Override
     public void discard() {
-        takeUnwritten();
+        takeUnwritten().forEach(message -> message.isUndone().set(true));
     }
 
     /** Says what to do about a table that is missing or cannot be used, as {@code publish} does. */
@@ -150,9 +154,13 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
     }
 
     private boolean insert(Session jdbc, List<NewMessage> messages) {
-        List<String> addresses = dialect.insertOwnRows(jdbc, inserts.insertIntoLog(dialect, messages));
-        unstamped.add(new WrittenRows(
-                messages.stream().map(message -> message.row().key()).toList(), addresses));
+        List<String> keys =
+                messages.stream().map(message -> message.row().key()).toList();
+        List<String> addresses = dialect.insertOwnRows(jdbc, inserts.insertIntoLog(dialect, messages), keys);
+        for (int i = 0; i < keys.size(); i++) {
+            unstamped.add(new WrittenRow(
+                    keys.get(i), addresses.get(i), messages.get(i).isUndone()));
+        }
         inserts.insertIntoOutbox(dialect, messages).ifPresent(insert -> jdbc.update(insert.text(), insert.values()));
         return true;
     }
@@ -163,17 +171,11 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
             return true;
         }
         writeNow();
-        // The update shows whether the rows are still there, so the check usually needs no statement of its own
-        int rows = unstamped.stream().mapToInt(written -> written.keys().size()).sum();
-        List<Sql> updates = takeTimestampUpdates();
-        return statements.runInside(jdbc -> {
-            int updated = updates.stream()
-                    .mapToInt(update -> jdbc.update(update.text(), update.values()))
-                    .sum();
-            return rows > 0 && updated == rows
-                    || !jdbc.queryForList("select id from " + inserts.log() + " where id = ?", key)
-                            .isEmpty();
-        });
+        // The update shows whether the row is still there, so the check usually needs no statement of its own
+        return updateTimestamps().contains(key)
+                || statements.runInside(
+                        jdbc -> !jdbc.queryForList("select id from " + inserts.log() + " where id = ?", key)
+                                .isEmpty());
     }
 
     private List<Sql> takeRemainingStatements() {
@@ -184,28 +186,25 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
         }
         isWriteScheduled = false;
         List<NewMessage> messages = takeUnwritten();
-        List<Sql> remaining = takeTimestampUpdates();
-        remaining.addAll(messages.isEmpty() ? List.of() : inserts.insertAll(dialect, messages));
-        return remaining;
+        updateTimestamps();
+        return messages.isEmpty() ? List.of() : inserts.insertAll(dialect, messages);
     }
 
-    private List<Sql> takeTimestampUpdates() {
-        List<String> keys =
-                unstamped.stream().flatMap(written -> written.keys().stream()).toList();
-        List<String> addresses = unstamped.stream()
-                .flatMap(written -> written.addresses().stream())
-                .toList();
-        unstamped.clear();
-        List<Sql> updates = new ArrayList<>();
-        for (int from = 0; from < keys.size(); from += MAX_MESSAGES_PER_INSERT) {
-            int to = Math.min(keys.size(), from + MAX_MESSAGES_PER_INSERT);
-            updates.addAll(dialect.updateOwnRows(
+    /** Returns the keys of the updated rows. The application has undone the others, perhaps without Spring's knowledge. */
+    private Set<String> updateTimestamps() {
+        Set<String> updated = new HashSet<>();
+        for (int from = 0; from < unstamped.size(); from += MAX_MESSAGES_PER_INSERT) {
+            List<WrittenRow> rows = unstamped.subList(from, Math.min(unstamped.size(), from + MAX_MESSAGES_PER_INSERT));
+            updated.addAll(statements.runInside(jdbc -> dialect.updateOwnRows(
+                    jdbc,
                     inserts.log(),
                     new Sql("committed_at = ").add(dialect.statementTime()),
-                    keys.subList(from, to),
-                    addresses.isEmpty() ? addresses : addresses.subList(from, to)));
+                    rows.stream().map(WrittenRow::key).toList(),
+                    rows.stream().map(WrittenRow::address).toList())));
         }
-        return updates;
+        unstamped.forEach(row -> row.isUndone().set(!updated.contains(row.key())));
+        unstamped.clear();
+        return updated;
     }
 
     @Override

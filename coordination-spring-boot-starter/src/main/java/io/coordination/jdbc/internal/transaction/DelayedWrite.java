@@ -69,7 +69,7 @@ public final class DelayedWrite implements InvocationHandler {
         /** Runs the write on the given connection. */
         void run(Connection connection) throws SQLException;
 
-        /** The application is rolling back to a time before the write. */
+        /** The application has rolled back, or has to roll back, to a time before the write. */
         void discard();
     }
 
@@ -120,11 +120,7 @@ public final class DelayedWrite implements InvocationHandler {
     @Override
     public @Nullable Object invoke(Object self, Method method, @Nullable Object @Nullable [] arguments)
             throws Throwable {
-        if (method.getName().equals("rollback")) {
-            // Any savepoint is older than the write, because setting one would have run it
-            end();
-            write.discard();
-        } else if (TRANSACTION_METHODS.contains(method.getName()) && !mayOvertake(method, arguments)) {
+        if (TRANSACTION_METHODS.contains(method.getName()) && !mayOvertake(method, arguments)) {
             end();
             if (dialect.abortsAfterFailure() && RollbackBehavior.of(handle).isAborted(handle, false)) {
                 write.discard();
@@ -132,11 +128,18 @@ public final class DelayedWrite implements InvocationHandler {
                 write.run(handle);
             }
         }
+        Object result;
         try {
-            return method.invoke(target, arguments);
+            result = method.invoke(target, arguments);
         } catch (InvocationTargetException failure) {
             throw failure.getCause();
         }
+        if (method.getName().equals("rollback")) {
+            // Any savepoint is older than the write, because setting one would have run it
+            end();
+            write.discard();
+        }
+        return result;
     }
 
     /** On other databases, any statement may cause a deadlock that rolls back the transaction and begins a new one. */
