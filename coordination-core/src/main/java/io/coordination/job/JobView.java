@@ -5,6 +5,7 @@ import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Row;
 import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +26,7 @@ final class JobView {
 
     private long version;
     private JobState state = JobState.EMPTY;
+    private @Nullable Row parsedRow;
     private @Nullable Long readAt;
     private boolean isReachable = true;
     private long unchangedNanos;
@@ -41,6 +43,10 @@ final class JobView {
         return state;
     }
 
+    boolean hasRow() {
+        return version > 0;
+    }
+
     void onRead(@Nullable Row row, ClockReading now) {
         long storedVersion = row == null ? 0 : row.version();
         unchangedNanos = isReachable ? measureUnchanged(storedVersion, now) : 0;
@@ -55,8 +61,10 @@ final class JobView {
         }
         readAt = now.nanos();
         isReachable = true;
+        // Most reads of many instances find the row unchanged
+        state = Objects.equals(row, parsedRow) && storedVersion == version ? state : JobFormat.parseState(job, row);
+        parsedRow = row;
         version = storedVersion;
-        state = JobFormat.parseState(job, row);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.connection.Session;
@@ -77,7 +78,7 @@ public final class JdbcJobStore implements JobStore {
 
     @Override
     public Rows read(List<String> jobs) {
-        return run(jdbc -> {
+        return run(Purpose.READ, jdbc -> {
             Map<String, String> jobNamesById = jobNamesById(jdbc, jobs);
             Dialect dialect = format(jdbc).dialect();
             // The left join returns the database time even if no job is stored
@@ -101,7 +102,7 @@ public final class JdbcJobStore implements JobStore {
 
     @Override
     public Map<String, String> histories(List<String> jobs) {
-        return run(jdbc -> {
+        return run(Purpose.READ, jdbc -> {
             Map<String, String> jobNamesById = jobNamesById(jdbc, jobs);
             Sql sql = new Sql("select id, history from " + table.name() + " where history <> '' and ")
                     .add(format(jdbc).dialect().in("id", List.copyOf(jobNamesById.keySet())));
@@ -123,8 +124,11 @@ public final class JdbcJobStore implements JobStore {
      * lacks them.
      */
     public void checkWritePrivileges() {
-        run(jdbc -> jdbc.update("update " + table.name() + " set version = version where id = ''")
-                + jdbc.update("insert into " + table.name() + " select * from " + table.name() + " where id = ''"));
+        run(
+                Purpose.OTHER,
+                jdbc -> jdbc.update("update " + table.name() + " set version = version where id = ''")
+                        + jdbc.update(
+                                "insert into " + table.name() + " select * from " + table.name() + " where id = ''"));
     }
 
     /** Writes a batch. All instances write their rows in the same order, so that their transactions cannot deadlock. */
@@ -136,7 +140,7 @@ public final class JdbcJobStore implements JobStore {
         Set<Change> written = new HashSet<>();
         for (int from = 0; from < sortedChanges.size(); from += MAX_BATCH_SIZE) {
             List<Change> batch = sortedChanges.subList(from, Math.min(sortedChanges.size(), from + MAX_BATCH_SIZE));
-            Map<Change, AtomicInteger> counts = run(jdbc -> write(jdbc, batch));
+            Map<Change, AtomicInteger> counts = run(Purpose.OTHER, jdbc -> write(jdbc, batch));
             batch.stream()
                     .filter(change -> Objects.requireNonNull(counts.get(change)).get() == 1)
                     .forEach(written::add);
@@ -201,9 +205,9 @@ public final class JdbcJobStore implements JobStore {
         return tableFormat;
     }
 
-    private <T> T run(Function<Session, T> statements) {
+    private <T> T run(Purpose purpose, Function<Session, T> statements) {
         try {
-            return database.call(statements);
+            return database.call(purpose, statements);
         } catch (MissingTableException missing) {
             throw new UnusableTableException(missing);
         }

@@ -26,7 +26,7 @@ public final class RedisJobStore implements JobStore {
 
     private static final Script READ = Script.read("read-jobs");
     private static final Script REPLACE = Script.read("replace-jobs");
-    private static final Pattern ROW = Pattern.compile("(\\d{1,18})\n(.*)", Pattern.DOTALL);
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,18})\n");
 
     private final RedisDriver redis;
     private final List<String> keys;
@@ -42,9 +42,10 @@ public final class RedisJobStore implements JobStore {
         List<String> reply = readFields("row:", jobs);
         Map<String, Row> rows = new HashMap<>();
         for (int i = 0; i < jobs.size(); i++) {
-            Matcher row = ROW.matcher(reply.get(i + 2));
-            if (row.matches()) {
-                rows.put(jobs.get(i), new Row(Long.parseLong(row.group(1)), row.group(2)));
+            String row = reply.get(i + 2);
+            Matcher version = VERSION.matcher(row);
+            if (version.lookingAt()) {
+                rows.put(jobs.get(i), new Row(Long.parseLong(version.group(1)), row.substring(version.end())));
             }
         }
         return new Rows(

@@ -9,9 +9,12 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.ConcurrentLruCache;
 import org.springframework.util.StringUtils;
 
 /**
@@ -24,6 +27,8 @@ import org.springframework.util.StringUtils;
 @Internal
 public final class CronTimes {
 
+    private static final int REMEMBERED_SEARCHES = 8;
+
     private CronTimes() {}
 
     /** Creates the schedule. Its description includes the zone only if the annotation specifies one. */
@@ -34,9 +39,17 @@ public final class CronTimes {
         String text = String.join(" ", fields) + (namedZone == null ? "" : " in " + namedZone.getId());
         return new Schedule.Cron(
                 text,
-                runsEveryHour(fields)
-                        ? after -> nextByElapsedTime(cron, zone, after)
-                        : after -> nextByTimeOfDay(cron, zone, after));
+                remembering(
+                        runsEveryHour(fields)
+                                ? after -> nextByElapsedTime(cron, zone, after)
+                                : after -> nextByTimeOfDay(cron, zone, after)));
+    }
+
+    /** Each step of a job asks for the same few ticks again, and a search takes longer than the rest of the step. */
+    private static Function<Instant, @Nullable Instant> remembering(Function<Instant, @Nullable Instant> search) {
+        ConcurrentLruCache<Long, Optional<Instant>> ticks = new ConcurrentLruCache<>(
+                REMEMBERED_SEARCHES, second -> Optional.ofNullable(search.apply(Instant.ofEpochSecond(second))));
+        return after -> ticks.get(after.getEpochSecond()).orElse(null);
     }
 
     private static boolean runsEveryHour(String[] fields) {

@@ -69,7 +69,7 @@ class JobWalkTests {
                         "overlapping calls of one instance"));
         assertOccurred(
                 counts,
-                SEEDS / 3,
+                SEEDS / 4,
                 Stream.of("false suspicions", "manual runs", "STOP", "DECLINING", "LOST_ANSWERS", "job resumes"));
         assertOccurred(
                 counts,

@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ class StoreCallsTests {
 
     private static final int INSTANCES = 20;
     private static final Duration PERIOD = Duration.ofMinutes(1);
+    private static final Duration STEP = Duration.ofMillis(200);
     private static final HoldLimits HOLD = new HoldLimits(Duration.ZERO, Duration.ofMinutes(10), false);
     private static final Schedule EVERY_MINUTE = new Schedule.Cron(
             "0 * * * * *", time -> time.truncatedTo(ChronoUnit.MINUTES).plus(PERIOD));
@@ -33,6 +35,7 @@ class StoreCallsTests {
     private final List<Instance> instances = new ArrayList<>();
     private final List<String> runs = new ArrayList<>();
     private final Random random = new Random(1);
+    private @Nullable Instance lastRunner;
 
     @ParameterizedTest(name = "{0} threads")
     @ValueSource(ints = {1, 8})
@@ -53,6 +56,23 @@ class StoreCallsTests {
 
         assertThat(runs).hasSize(1);
         assertThat(store.calls).isLessThanOrEqualTo(4 * INSTANCES);
+    }
+
+    @Test
+    void laterTicksNeedOneReadPerInstanceAndSurviveTheUsualInstance() {
+        start(1, EVERY_MINUTE, 1);
+        advance(PERIOD.plusSeconds(1));
+        store.calls = 0;
+
+        advance(PERIOD);
+
+        assertThat(runs).hasSize(2);
+        assertThat(store.calls).isLessThanOrEqualTo(INSTANCES + 3);
+
+        instances.remove(lastRunner);
+        advance(PERIOD);
+
+        assertThat(runs).hasSize(3);
     }
 
     @Test
@@ -79,8 +99,8 @@ class StoreCallsTests {
     }
 
     private void advance(Duration duration) {
-        for (long second = 0; second < duration.toSeconds(); second++) {
-            time.advance(Duration.ofSeconds(1));
+        for (long step = 0; step < duration.dividedBy(STEP); step++) {
+            time.advance(STEP);
             runUntilIdle();
         }
     }
@@ -145,6 +165,7 @@ class StoreCallsTests {
         private void claim(String job, Firing firing) {
             if (firing.begin(HOLD) != null) {
                 runs.add(job);
+                lastRunner = this;
                 running.add(firing);
             }
         }

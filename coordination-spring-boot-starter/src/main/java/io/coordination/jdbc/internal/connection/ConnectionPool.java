@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -30,9 +31,9 @@ final class ConnectionPool implements AutoCloseable {
     private static final int SIZE = 3;
 
     /** A connection that has been idle for longer than this is validated before use. */
-    private static final long VALIDATION_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
+    static final long VALIDATION_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private static final int VALIDATION_TIMEOUT_SECONDS = 2;
+    private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(2);
 
     /** Connections are replaced at this age, so that changes to the credentials or the server address take effect. */
     private static final long MAXIMUM_AGE = TimeUnit.MINUTES.toNanos(10);
@@ -40,7 +41,12 @@ final class ConnectionPool implements AutoCloseable {
     /** How long the pool stays smaller after the database has refused a connection. */
     private static final long REFUSAL_DELAY = TimeUnit.MINUTES.toNanos(1);
 
-    private record Entry(Connection connection, long openedAt, long usedAt) {}
+    private record Entry(Connection connection, long openedAt, long usedAt) {
+
+        boolean needsValidation() {
+            return System.nanoTime() - usedAt >= VALIDATION_INTERVAL;
+        }
+    }
 
     private final SqlCall<Connection> opener;
     private final Duration idleTimeout;
@@ -74,15 +80,26 @@ final class ConnectionPool implements AutoCloseable {
         returnToPool(new Entry(connection, System.nanoTime(), System.nanoTime()));
     }
 
-    /** @param timeout how long to wait for a free connection */
+    /** @param timeout how long to wait for a free connection, and for each response */
     <T> T execute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             acquireSlot(purpose, deadline, timeout);
             try {
-                Entry entry = borrow();
-                if (entry != null) {
-                    return execute(entry, work);
+                Entry entry = borrow(purpose);
+                if (entry == null) {
+                    continue;
+                } else if (purpose != Purpose.READ || !entry.needsValidation()) {
+                    return execute(entry, timeout, work);
+                }
+                try {
+                    return execute(entry, Collections.min(List.of(timeout, VALIDATION_TIMEOUT)), work);
+                } catch (SQLException | RuntimeException failure) {
+                    if (SqlErrors.isStatementError(failure)) {
+                        throw failure;
+                    }
+                    log.debug("A read on an idle connection has failed, and is repeated on a new one", failure);
+                    closeIdle(idleEntry -> true);
                 }
             } finally {
                 releaseSlot(purpose);
@@ -90,9 +107,10 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    private <T> T execute(Entry entry, ConnectionWork<T> work) throws SQLException {
+    private <T> T execute(Entry entry, Duration timeout, ConnectionWork<T> work) throws SQLException {
         T result;
         try {
+            Timeouts.setTimeout(entry.connection(), Math.toIntExact(timeout.toMillis()));
             result = work.execute(entry.connection());
         } catch (SQLException | RuntimeException | Error failure) {
             if (failure instanceof Exception exception && SqlErrors.isStatementError(exception)) {
@@ -153,14 +171,14 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     /** Returns null if the caller must wait for one of the open connections. */
-    private @Nullable Entry borrow() throws SQLException {
+    private @Nullable Entry borrow(Purpose purpose) throws SQLException {
         Entry entry = idleConnections.pollFirst();
         if (entry != null) {
-            long now = System.nanoTime();
-            if (now - entry.openedAt() > MAXIMUM_AGE) {
+            if (System.nanoTime() - entry.openedAt() > MAXIMUM_AGE) {
                 close(entry);
-            } else if (now - entry.usedAt() < VALIDATION_INTERVAL
-                    || entry.connection().isValid(VALIDATION_TIMEOUT_SECONDS)) {
+            } else if (purpose == Purpose.READ
+                    || !entry.needsValidation()
+                    || entry.connection().isValid((int) VALIDATION_TIMEOUT.toSeconds())) {
                 return entry;
             } else {
                 // The other idle connections are most likely broken too

@@ -12,6 +12,10 @@ public interface Connections {
     /** Renewals have a reserved connection, if the source can reserve one. */
     enum Purpose {
         RENEWAL,
+
+        /** Changes nothing, and may be repeated. So it needs no check of an idle connection before it. */
+        READ,
+
         OTHER
     }
 

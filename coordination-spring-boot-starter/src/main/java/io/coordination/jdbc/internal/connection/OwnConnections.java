@@ -136,10 +136,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
         ConnectionPool pool = used.pool();
         if (pool != null) {
             try {
-                return requireNoSwitchSince(used, pool.execute(purpose, timeout, connection -> {
-                    Timeouts.setTimeout(connection, Math.toIntExact(timeout.toMillis()));
-                    return work.execute(connection);
-                }));
+                return requireNoSwitchSince(used, pool.execute(purpose, timeout, work));
             } catch (SQLException failure) {
                 if (!SqlErrors.isLoginRefused(failure)) {
                     throw failure;

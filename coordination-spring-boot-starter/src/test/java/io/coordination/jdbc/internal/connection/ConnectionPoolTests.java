@@ -55,6 +55,19 @@ class ConnectionPoolTests {
         }
     }
 
+    @Test
+    void readIsRepeatedIfItsIdleConnectionIsBroken() throws Exception {
+        try (var pool = new ConnectionPool(() -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1))) {
+            Connection broken = pool.execute(Purpose.OTHER, Duration.ZERO, connection -> connection);
+            broken.close();
+            long usedAt = System.nanoTime();
+            Awaitility.await().until(() -> System.nanoTime() - usedAt > ConnectionPool.VALIDATION_INTERVAL);
+
+            assertThat(pool.execute(Purpose.READ, Duration.ZERO, Connection::getSchema))
+                    .isEqualTo("PUBLIC");
+        }
+    }
+
     private static void assertBusy(ConnectionPool pool, Purpose purpose) {
         assertThatException()
                 .isThrownBy(() -> hold(pool, purpose, () -> {}))
