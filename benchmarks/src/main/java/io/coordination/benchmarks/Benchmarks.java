@@ -82,12 +82,12 @@ public final class Benchmarks {
         benchmarks.put("listeners", () -> new ListenersSuite(rounds, iteration, System.getenv()).run());
         benchmarks.put("recovery", () -> new RecoverySuite(rounds, iteration, System.getenv()).run());
         benchmarks.put("jobs", () -> new JobsSuite(rounds, System.getenv()).run());
-        benchmarks.put("copies", () -> new DiscoverySuite().run());
+        benchmarks.put("copies", () -> new DiscoverySuite(System.getenv()).run());
         benchmarks.put("browsers", () -> new BrowsersSuite(rounds).run());
         benchmarks.put("page", PageSuite::run);
         benchmarks.put("states", () -> new StateSuite(comparison).run());
         benchmarks.put("failover", () -> new FailoverSuite(5 * rounds).run());
-        benchmarks.put("release", () -> new ReleaseSuite(comparison).run());
+
         return benchmarks;
     }
 }

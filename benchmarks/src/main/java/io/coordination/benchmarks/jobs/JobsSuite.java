@@ -10,8 +10,12 @@ import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 
@@ -71,6 +75,7 @@ public final class JobsSuite {
 
     private void measureTicks(JobCluster cluster, Store store) throws InterruptedException {
         List<List<String>> rows = new ArrayList<>();
+        Map<String, Map<Library, List<Result>>> manyJobs = new LinkedHashMap<>();
         for (Library library : Library.values()) {
             cluster.schedule(library, jobs, PERIOD);
             List<Result> warmUp = cluster.measure(1, PERIOD);
@@ -80,6 +85,8 @@ public final class JobsSuite {
                 String setting = jobs + " jobs, " + threads + (threads == 1 ? " thread" : " threads");
                 List<Result> results = cluster.measure(rounds, PERIOD);
                 rows.add(row(library.label + ", " + setting, jobs, results));
+                manyJobs.computeIfAbsent(setting, key -> new EnumMap<>(Library.class))
+                        .put(library, results);
                 if (library == Library.STARTER) {
                     goals.addUpperBound(
                             "Round trips per job and tick: " + store.label() + ", " + setting,
@@ -89,10 +96,24 @@ public final class JobsSuite {
             }
         }
         cluster.setSchedulerThreads(1);
+        Map<Library, List<Result>> singleJob = new EnumMap<>(Library.class);
         for (Library library : Library.values()) {
             cluster.schedule(library, 1, SINGLE_JOB_PERIOD);
-            List<Result> results = cluster.measure(1 + rounds, SINGLE_JOB_PERIOD);
-            rows.add(row(library.label + ", 1 job", 1, results.subList(1, results.size())));
+            List<Result> results =
+                    cluster.measure(1 + rounds, SINGLE_JOB_PERIOD).subList(1, 1 + rounds);
+            singleJob.put(library, results);
+            rows.add(row(library.label + ", 1 job", 1, results));
+        }
+        if (store == Store.POSTGRESQL) {
+            goals.addUpperBound(
+                    "Round trips for one job, PostgreSQL: ratio to ShedLock",
+                    0.5,
+                    ratio(singleJob, result -> result.calls().roundTrips()));
+        } else {
+            manyJobs.forEach((setting, results) -> goals.addUpperBound(
+                    "Time until all have run, Redis, " + setting + ": ratio to ShedLock",
+                    1.5,
+                    ratio(results, Result::millis)));
         }
         page.addTable(
                 store.label() + ", " + instances + " instances: per job and tick",
@@ -111,6 +132,14 @@ public final class JobsSuite {
                 spread(results, result -> result.calls().jobRowStatements() / jobs)
                         .format(),
                 allJobsRan ? spread(results, Result::millis).format() : "some did not run");
+    }
+
+    private static Spread ratio(Map<Library, List<Result>> results, ToDoubleFunction<Result> metric) {
+        Function<Library, List<Double>> values = library -> Objects.requireNonNull(results.get(library)).stream()
+                .map(metric::applyAsDouble)
+                .toList();
+        return Spread.ofPairs(
+                values.apply(Library.STARTER), values.apply(Library.SHEDLOCK), (ours, theirs) -> ours / theirs);
     }
 
     private static Spread spread(List<Result> results, ToDoubleFunction<Result> metric) {

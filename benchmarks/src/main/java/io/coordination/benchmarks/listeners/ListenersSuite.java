@@ -34,8 +34,8 @@ public final class ListenersSuite {
     /** The number of orders per handler thread and per second of an iteration. */
     private static final int ORDERS_PER_THREAD_SECOND = 100;
 
-    /** The JIT compiler needs one of the cores for about this many trials. */
-    private static final int WARM_UP_TRIALS = 25;
+    /** The JIT compiler needs one of the cores for about this many turns. */
+    private static final int WARM_UP_TURNS = 8;
 
     private static final int SMALL_KEY_COUNT = 20;
 
@@ -128,12 +128,16 @@ public final class ListenersSuite {
     }
 
     private void warmUp() throws InterruptedException, ExecutionException {
-        for (Map.Entry<String, Shop> entry : shops.entrySet()) {
-            // Most of the code is the same for both databases
-            int trials = entry.getKey().startsWith(Store.POSTGRESQL.label()) ? WARM_UP_TRIALS : WARM_UP_TRIALS / 5;
-            Shop.Rates unused = entry.getValue().publishAndHandle(Handler.READ_AND_INSERT, trials * orders);
+        // In turns and with pauses, as in the measurement: otherwise its first trials discard compiled code
+        for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
+            Handler handler = turn % 2 == 0 ? Handler.READ_AND_INSERT : Handler.INSERT;
+            for (Map.Entry<String, Shop> entry : shops.entrySet()) {
+                // Most of the code is the same for both databases
+                boolean isPostgres = entry.getKey().startsWith(Store.POSTGRESQL.label());
+                Shop.Rates unused = entry.getValue().publishAndHandle(handler, isPostgres ? 2 * orders : orders / 4);
+                entry.getValue().verify();
+            }
         }
-        verifyShops();
     }
 
     /** Starts applications with two instances each, only one of which has the listener. */

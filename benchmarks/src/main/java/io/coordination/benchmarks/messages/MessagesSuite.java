@@ -144,7 +144,7 @@ public final class MessagesSuite {
             String setting) {
         goals.addLowerBound(
                 "throughput relative to JGroups, " + setting,
-                bytes == PAYLOAD_SIZES.get(0) ? 0.5 : 0.7,
+                bytes == PAYLOAD_SIZES.get(0) && subject == Implementation.CAUSAL ? 0.5 : 0.7,
                 ratio(trials, subject, jgroups, Trial::perSecond));
         goals.addUpperBound(
                 "median latency relative to JGroups, " + setting, 1.2, ratio(trials, subject, jgroups, Trial::median));

@@ -8,6 +8,7 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.channel.Member;
+import io.coordination.channel.MemberState;
 import io.coordination.discovery.Discovery;
 import io.coordination.discovery.Mailbox;
 import io.coordination.discovery.Registry;
@@ -26,6 +27,8 @@ import io.coordination.stomp.StompTransport;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +66,11 @@ final class DiscoveredInstance implements AutoCloseable {
         }
     }
 
+    final ProcessId self;
+
+    /** The node id of each suspicion. */
+    final Queue<String> suspected = new ConcurrentLinkedQueue<>();
+
     final LongAdder statementCount = new LongAdder();
     final LongAdder receivedCount = new LongAdder();
     volatile Latencies latencies = new Latencies();
@@ -73,6 +81,7 @@ final class DiscoveredInstance implements AutoCloseable {
     private final CrossInstanceSynchronizer synchronizer;
 
     DiscoveredInstance(ProcessId self, StoreAccess access, @Nullable StompTransport directTransport) {
+        this.self = self;
         this.access = access;
         // A real application has already connected by the time its links start
         Object unused = access.registry.list();
@@ -85,6 +94,11 @@ final class DiscoveredInstance implements AutoCloseable {
                 time,
                 scheduler,
                 Workers.onDemand("discovery"));
+        Object unusedSubscription = discovery.channel().watch(change -> {
+            if (change.before().state() == MemberState.UP && change.now().state() != MemberState.UP) {
+                suspected.add(change.now().node());
+            }
+        });
         synchronizer = new SynchronizerBuilder(self, new PlainPayloadCodec())
                 .channel(discovery.channel())
                 .timeSource(time)

@@ -12,30 +12,36 @@ import io.coordination.benchmarks.report.Spread;
 import io.coordination.channel.MemberState;
 import io.coordination.jdbc.LockTable;
 import io.coordination.stomp.StompTransport;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /** Measures how instances discover each other, and how fast they exchange messages through the store. */
 public final class DiscoverySuite {
-    private static final int LARGE_CLUSTER_SIZE = 50;
-    private static final double TIMEOUT_SECONDS = 60;
-    private static final int IDLE_SECONDS = 25;
+    private static final int FLEET_SIZE = 50;
     private static final int MESSAGES_PER_SECOND = 1_000;
     private static final int BURST_MESSAGES = 20_000;
 
     private final GoalTable goals = new GoalTable();
+    private final List<List<String>> limits = new ArrayList<>();
     private final List<DiscoveredInstance> instances = new ArrayList<>();
+    private final int largestFleet;
     private int startedCount;
+
+    /** @param environment may name the size of a further fleet in {@code FLEET} */
+    public DiscoverySuite(Map<String, String> environment) {
+        largestFleet = Integer.parseInt(environment.getOrDefault("FLEET", "0"));
+    }
 
     public ResultPage run() throws Exception {
         LogSilencer.silence();
@@ -43,32 +49,37 @@ public final class DiscoverySuite {
         page.addParagraph("All instances run in one JVM, without Spring, each with its own connections to a"
                 + " server on this machine. Each figure comes from one trial, except that the 50"
                 + " instances start three times; the first time, their code is not yet compiled."
-                + " A start that has not finished after 60 s is aborted and counts as 60 s."
-                + " Their 1,225 TLS handshakes share the cores of this machine. Messages are 100 bytes long.");
+                + " A start is aborted after " + Fleet.timeout(FLEET_SIZE).toSeconds() + " s."
+                + " The TLS handshakes of all pairs share the cores of this machine. Their own time is measured in memory,"
+                + " on 400 of them. Messages are 100 bytes long.");
         try (Database postgres = Database.startPostgres()) {
             new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.createPool());
             measure("PostgreSQL", self -> DiscoveredInstance.StoreAccess.of(postgres, self));
         }
         try (Redis redis = new Redis()) {
             measure("Redis", self -> DiscoveredInstance.StoreAccess.of(redis));
+            if (largestFleet > 0) {
+                measureFleet("Redis: ", largestFleet, 1, self -> DiscoveredInstance.StoreAccess.of(redis));
+            }
         }
+        page.addTable("Starting together", List.of("", "seconds until all are linked", "the handshakes alone"), limits);
         goals.addTo(page);
         return page;
     }
 
     private void measure(String store, Function<ProcessId, DiscoveredInstance.StoreAccess> accessFactory)
-            throws InterruptedException {
-        Supplier<DiscoveredInstance> directInstanceFactory =
-                () -> addInstance(accessFactory, Loopback.createTransport(0));
-        measureThreeInstances(store + ", direct links: ", directInstanceFactory);
+            throws InterruptedException, GeneralSecurityException {
+
+        measureThreeInstances(
+                store + ", direct links: ", () -> addInstance(accessFactory, Loopback.createTransport(0)));
         measureThreeInstances(store + ", through the store: ", () -> addInstance(accessFactory, null));
-        measureLargeCluster(store + ": ", directInstanceFactory);
+        measureFleet(store + ": ", FLEET_SIZE, 3, accessFactory);
     }
 
     private DiscoveredInstance addInstance(
             Function<ProcessId, DiscoveredInstance.StoreAccess> accessFactory,
             @Nullable StompTransport directTransport) {
-        ProcessId self = new ProcessId("copy-" + startedCount++, System.currentTimeMillis());
+        ProcessId self = nextProcess();
         DiscoveredInstance instance = new DiscoveredInstance(self, accessFactory.apply(self), directTransport);
         instances.add(instance);
         return instance;
@@ -128,36 +139,36 @@ public final class DiscoverySuite {
         }
     }
 
-    private void measureLargeCluster(String prefix, Supplier<DiscoveredInstance> factory) throws InterruptedException {
+    private ProcessId nextProcess() {
+        return new ProcessId("copy-" + startedCount++, System.currentTimeMillis());
+    }
+
+    private void measureFleet(
+            String prefix, int size, int starts, Function<ProcessId, DiscoveredInstance.StoreAccess> accessFactory)
+            throws InterruptedException, GeneralSecurityException {
+        Supplier<DiscoveredInstance> factory = () -> {
+            ProcessId self = nextProcess();
+            return new DiscoveredInstance(self, accessFactory.apply(self), Loopback.createTransport(0));
+        };
         List<Double> times = new ArrayList<>();
-        for (int round = 0; round < 3 && !times.contains(TIMEOUT_SECONDS); round++) {
-            closeAll();
-            List<DiscoveredInstance> cluster =
-                    Stream.generate(factory).limit(LARGE_CLUSTER_SIZE).toList();
-            try {
-                times.add(measureSeconds(
-                        () -> cluster.forEach(DiscoveredInstance::start),
-                        instance -> instance.countMembers(member -> member.linked() != null && member.detour() == null)
-                                == LARGE_CLUSTER_SIZE - 1));
-            } catch (IllegalStateException timedOut) {
-                times.add(TIMEOUT_SECONDS);
+        try (Fleet fleet = new Fleet(size, factory)) {
+            do {
+                times.add(fleet.start());
+                System.out.println(prefix + size + " instances: " + times);
+            } while (times.size() < starts && fleet.isLinked());
+            goals.addUpperBound(
+                    prefix + "seconds until " + size + " instances that start together are all linked directly",
+                    size == FLEET_SIZE ? 10 : Fleet.timeout(size).toSeconds(),
+                    Spread.of(times));
+            if (fleet.isLinked()) {
+                fleet.measureIdle(prefix, goals);
+                fleet.measureRollingUpdate(prefix, goals);
             }
         }
-        goals.addUpperBound(
-                prefix + "seconds until 50 instances that start together are all linked directly",
-                10,
-                Spread.of(times));
-        TimeUnit.SECONDS.sleep(3);
-        instances.forEach(instance -> instance.statementCount.reset());
-        TimeUnit.SECONDS.sleep(IDLE_SECONDS);
-        goals.addUpperBound(
-                prefix + "statements per second from 50 idle instances",
-                10,
-                singleValue(instances.stream()
-                                .mapToDouble(instance -> instance.statementCount.doubleValue())
-                                .sum()
-                        / IDLE_SECONDS));
-        closeAll();
+        limits.add(List.of(
+                prefix + size + " instances",
+                Spread.of(times).format(),
+                Spread.formatNumber(Handshakes.secondsFor(size))));
     }
 
     private double measureSeconds(Runnable action, Predicate<DiscoveredInstance> isDone) throws InterruptedException {

@@ -28,11 +28,6 @@ public final class Comparison {
         return page;
     }
 
-    /** Returns the time of the current code divided by the time with the given product jars. */
-    public Spread measureTimeRatio(String jars, Subject subject, Setting setting) throws RunnerException {
-        return rounds.measureTimeRatio(jars, subject, setting);
-    }
-
     /** Measures the subjects and adds the table to a page. */
     public ComparisonResult addTo(ResultPage page, List<Subject> subjects, Setting setting) throws RunnerException {
         ComparisonResult result = new ComparisonResult(subjects, rounds.measure(subjects, setting));

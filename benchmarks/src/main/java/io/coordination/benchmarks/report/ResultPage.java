@@ -18,7 +18,8 @@ public final class ResultPage {
         text.append(Machine.describe())
                 .append(" Measured on ")
                 .append(LocalDate.now(ZoneOffset.UTC))
-                .append(".\n");
+                .append(" with `ROUNDS=" + System.getProperty("rounds") + " MILLIS=" + System.getProperty("millis")
+                        + "`.\n");
     }
 
     public void addParagraph(String content) {

@@ -1,6 +1,5 @@
 package io.coordination.benchmarks.report;
 
-import java.io.File;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,8 +28,6 @@ final class RoundRunner {
      */
     private static final int WARM_UP_ITERATIONS = 10;
 
-    private static final String CLASS_PATH_PROPERTY = "java.class.path";
-
     private final int rounds;
     private final TimeValue iterationTime;
 
@@ -57,28 +54,6 @@ final class RoundRunner {
             }
         }
         return results;
-    }
-
-    /** Returns the time of the current code divided by the time with the given jars first on the class path. */
-    Spread measureTimeRatio(String jars, Subject subject, Setting setting) throws RunnerException {
-        List<Double> ratios = new ArrayList<>();
-        // JMH uses this property as the class path of its forks
-        String originalClassPath = System.getProperty(CLASS_PATH_PROPERTY);
-        for (int round = 0; round < rounds; round++) {
-            double currentScore = runFork(subject, setting).getPrimaryResult().getScore();
-            System.setProperty(CLASS_PATH_PROPERTY, jars + File.pathSeparator + originalClassPath);
-            try {
-                double baselineScore =
-                        runFork(subject, setting).getPrimaryResult().getScore();
-                System.out.printf(
-                        "%s, round %d: %.0f ns versus %.0f ns%n",
-                        subject.label(), round + 1, currentScore, baselineScore);
-                ratios.add(currentScore / baselineScore);
-            } finally {
-                System.setProperty(CLASS_PATH_PROPERTY, originalClassPath);
-            }
-        }
-        return Spread.of(ratios);
     }
 
     private RunResult runFork(Subject subject, Setting setting) throws RunnerException {

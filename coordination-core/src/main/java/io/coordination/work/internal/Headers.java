@@ -69,7 +69,7 @@ public final class Headers extends AbstractMap<String, String> {
 
     /** Returns a copy without the library's own headers. */
     public Headers withoutOwn() {
-        if (values.keySet().stream().noneMatch(Headers::isOwn)) {
+        if (values.isEmpty() || values.keySet().stream().noneMatch(Headers::isOwn)) {
             return this;
         }
         SortedMap<String, String> kept = new TreeMap<>(values);
