@@ -31,12 +31,6 @@ final class JobStateMachine {
     private static final Duration OUTAGE_GRACE_PERIOD = Duration.ofSeconds(2);
 
     private static final long MAX_OUTAGE_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
-    /** How late a tick begins at most if the instance that ran the job last has stopped, or has no free thread. */
-    private static final Duration MAX_STANDBY_DELAY = Duration.ofMillis(250);
-
-    /** The standby delay is at most the period divided by this number, so that it never costs a tick. */
-    private static final int STANDBY_DIVISOR = 10;
-
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     /** An action requested by a step. */
@@ -65,6 +59,7 @@ final class JobStateMachine {
     private final String instance;
     private final long heartbeatIntervalNanos;
     private final Backoff backoff;
+    private final Standby standby = new Standby(timetable);
 
     private JobSettings settings;
     private volatile JobView view;
@@ -78,9 +73,6 @@ final class JobStateMachine {
 
     /** Whether the row is this instance's latest write, or was read for the current step. */
     private boolean isFresh;
-
-    /** Whether another instance has run the job since this one. */
-    private boolean isStandingBy;
 
     private boolean isStoreUnavailable;
     private @Nullable Long requestedAt;
@@ -148,9 +140,9 @@ final class JobStateMachine {
     }
 
     void onRead(@Nullable Row row, ClockReading now) {
-        Instant knownSuccess = view.hasRow() && localRun == null ? view.state().lastSuccess() : Instant.MAX;
+
         view.onRead(row, now);
-        isStandingBy |= view.state().lastSuccess().isAfter(knownSuccess);
+        standby.onRead(view.state(), localRun != null);
         timetable.capMissedUntil(now.time());
         warnings.checkPause(name(), view.state());
         isFresh = true;
@@ -247,32 +239,16 @@ final class JobStateMachine {
             return writeEnd(state, withStaleLock.withRunEnded(running, crash, settings), crash, now);
         }
         long nextCheckAt = now.nanos() + Math.min(heartbeatIntervalNanos, view.nanosUntilStale());
-        isStandingBy = true;
-        nextStepAt = Math.min(nextCheckAt, nextTickAt(state, now));
-        return null;
-    }
 
-    /**
-     * The instance that ran the job last has a head start. The others then need one read to see that the tick is
-     * taken, instead of a read, a claim that fails, and another read.
-     */
-    private long nextTickAt(JobState state, ClockReading now) {
-        Instant tick = timetable.next(state, now);
-        long tickAt = now.nanosAt(tick);
-        if (!isStandingBy || tick.equals(Instant.MAX)) {
-            return tickAt;
-        }
-        Instant following = timetable.next(state, new ClockReading(tickAt, tick));
-        Duration period = Duration.between(
-                tick, ClockReading.earlier(following, tick.plus(MAX_STANDBY_DELAY.multipliedBy(STANDBY_DIVISOR))));
-        return tickAt + period.dividedBy(STANDBY_DIVISOR).toNanos();
+        nextStepAt = Math.min(nextCheckAt, standby.nextTickAt(state, now));
+        return null;
     }
 
     private @Nullable Effect dispatchIfDue(JobState state, ClockReading now) {
         DueTick dueTick = dueTick(state, now);
         if (dueTick == null) {
             backoff.reset();
-            nextStepAt = nextTickAt(state, now);
+            nextStepAt = standby.nextTickAt(state, now);
         } else if (now.nanos() < backoff.endsAt()) {
             nextStepAt = Math.min(backoff.endsAt(), now.nanos() + heartbeatIntervalNanos);
         } else {
@@ -394,7 +370,7 @@ final class JobStateMachine {
     /** Returns the tick to run, or null if another instance claimed it first. */
     @Nullable
     JobTick onClaimResponse(Change change, boolean isWritten, ClockReading now) {
-        isStandingBy = !isWritten;
+        standby.onClaimResponse(isWritten);
         if (!isWritten) {
             localRun = null;
             dismiss(now);

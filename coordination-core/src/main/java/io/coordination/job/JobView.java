@@ -43,10 +43,6 @@ final class JobView {
         return state;
     }
 
-    boolean hasRow() {
-        return version > 0;
-    }
-
     void onRead(@Nullable Row row, ClockReading now) {
         long storedVersion = row == null ? 0 : row.version();
         unchangedNanos = isReachable ? measureUnchanged(storedVersion, now) : 0;

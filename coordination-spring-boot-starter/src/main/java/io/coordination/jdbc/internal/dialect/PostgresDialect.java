@@ -1,7 +1,8 @@
 package io.coordination.jdbc.internal.dialect;
 
+import static io.coordination.jdbc.internal.sql.Sql.toTextArray;
+
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
-import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Claim;
 import io.coordination.jdbc.internal.sql.FoundPermit;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
@@ -9,7 +10,6 @@ import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.jdbc.internal.sql.PermitClaim;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.sql.TakeRules;
-import io.coordination.lock.Permit;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -71,30 +71,6 @@ public record PostgresDialect() implements Dialect {
 
     /** Commits without waiting for a flush. A later durable commit also flushes this commit. */
     private static final String ASYNCHRONOUS_COMMIT = ", set_config('synchronous_commit', 'off', true)";
-
-    private static final String PERMIT_SEARCH_SQL = """
-            with chosen as (
-              select asked.*, found.* from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]),
-                  cast(? as bigint[]), cast(? as text[]), cast(? as bigint[]), cast(? as integer[]), cast(? as integer[]))
-                with ordinality as asked(id_beginning, key_bytes, lock_name, lock_key, owner, ticket, thread, lease, first_number, permits, search)
-              cross join lateral (
-                select permit.*, coalesce(held.needs_rules, false) as needs_rules from (
-                  select number, suffix, encode(sha256(decode(id_beginning, 'hex')
-                    || convert_to((length(key_bytes) / 2 + length(suffix)) || ':', 'UTF8') || decode(key_bytes, 'hex') || convert_to(suffix, 'UTF8')), 'hex') as id
-                  from (select mod(generate_series(first_number, first_number + permits - 1), permits) as number) as numbers,
-                    lateral (select case number when 0 then '' else '%5$s' || number end as suffix) as suffixes) as permit
-                left join lateral (
-                  select owner = asked.owner or next_ticket <> 0 or others_wait <> 0 as needs_rules,
-                    owner = asked.owner or lease_until + case when next_ticket <> 0 or others_wait <> 0 then %6$s else 0 end <= %4$s as is_available
-                  from %1$s where id = permit.id limit 1) as held on true
-                where held.is_available is not false limit 1) as found),
-            taken as (
-              insert into %1$s as held %2$s select distinct on (id) %3$s from chosen where not needs_rules and (select %7$s) is not null order by id
-              on conflict (id) do update set owner = excluded.owner, ticket = excluded.ticket, thread = excluded.thread,
-                lease_until = excluded.lease_until, token_base = greatest(held.token_base + 1, excluded.token_base)
-              where held.lease_until <= excluded.token_base and held.next_ticket = 0 and held.others_wait = 0
-              returning id, owner, token_base)
-            select search, number, coalesce(token_base, 0), needs_rules from chosen left join taken using (id, owner)""";
 
     /** The lock wait timeout, which matches MariaDB's default. PostgreSQL would otherwise wait indefinitely. */
     private static final int LOCK_WAIT_SECONDS = 50;
@@ -173,48 +149,13 @@ public record PostgresDialect() implements Dialect {
         return jdbc.query(upsert.text(), LeaseRow::mapRow, upsert.values());
     }
 
-    /**
-     * The statement computes permit ids the same way as {@link TableFormat}, and stops at the first available permit.
-     */
     @Override
     public List<FoundPermit> searchPermits(JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
-        List<Claim> claims = searches.stream().map(PermitClaim::claim).toList();
-        HexFormat hex = HexFormat.of();
-        Sql search = new Sql(
-                PERMIT_SEARCH_SQL.formatted(
-                        rules.table(),
-                        rules.columns(),
-                        rules.row("id, lock_name, lock_key || suffix, owner, ticket, thread", now(), "lease"),
-                        now(),
-                        Permit.SEPARATOR,
-                        LeaseRow.RESERVATION_MICROS,
-                        GRANT_SETTINGS),
-                toTextArray(searches, PermitClaim::idPrefix),
-                toTextArray(
-                        searches,
-                        permitClaim ->
-                                hex.formatHex(permitClaim.first().lock().key().getBytes(StandardCharsets.UTF_8))),
-                toTextArray(claims, Claim::name),
-                toTextArray(claims, Claim::key),
-                toTextArray(claims, Claim::owner),
-                claims.stream().mapToLong(Claim::ticket).toArray(),
-                toTextArray(claims, Claim::thread),
-                claims.stream().mapToLong(Claim::lease).toArray(),
-                searches.stream()
-                        .mapToInt(permitClaim -> permitClaim.first().number())
-                        .toArray(),
-                searches.stream()
-                        .mapToInt(permitClaim -> permitClaim.first().limit())
-                        .toArray(),
-                claims.get(0).headroom());
+        Sql search = PostgresPermitSearch.statement(rules, searches, now(), GRANT_SETTINGS);
         return query(
                 jdbc,
                 search,
                 (row, index) -> new FoundPermit(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
-    }
-
-    private static <T> String[] toTextArray(List<T> items, Function<T, String> text) {
-        return items.stream().map(text).toArray(String[]::new);
     }
 
     @Override

@@ -22,6 +22,11 @@ public final class Sql {
         return duration.toNanos() / 1_000;
     }
 
+    /** Returns the value for a parameter that is an array of texts. */
+    public static <T> String[] toTextArray(List<T> items, Function<T, String> text) {
+        return items.stream().map(text).toArray(String[]::new);
+    }
+
     public Sql add(String part, Object... parameters) {
         text.append(part);
         values.addAll(Arrays.asList(parameters));
