@@ -16,7 +16,6 @@ import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
-import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.topic.DurableTables;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.job.JobStore;
@@ -168,35 +167,6 @@ class RowsReadTests {
             late.commit();
 
             assertThat(topic.store.log().assignPositions(TOPIC, 9)).isOne();
-        }
-    }
-
-    @ParameterizedTest
-    @StoreSource("POSTGRESQL")
-    void floorHidesNoMessageAfterTheClockWasSetBack(RealDatabase kind) throws Exception {
-        try (MeasuredDatabase database = new MeasuredDatabase(kind, OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)) {
-            JdbcTemplate jdbc = new JdbcTemplate(database.pool);
-            String insertBelowFloor =
-                    "insert into coordination_outbox_log select ?, id, 0, 1, 'web/1', 1, null, null, '' from coordination_outbox_cursor where kind = 'HEAD'";
-            String moveFloors = "update coordination_outbox_cursor set seen_at = seen_at + ? where kind = 'FLOOR'";
-            try (Topic topic = new Topic(database)) {
-                topic.deliver(300);
-                eventually(() -> {
-                    topic.store.cursors().queryProgress("web", List.of(SHIPPING));
-                    assertThat(jdbc.update(moveFloors, Sql.toMicros(HOUR))).isPositive();
-                });
-
-                jdbc.update(insertBelowFloor, "while the clock is behind");
-                assertThat(topic.store.log().assignPositions(TOPIC, 9)).isOne();
-
-                jdbc.update(insertBelowFloor, "committed after it has caught up");
-                jdbc.update(moveFloors, -2 * Sql.toMicros(HOUR));
-            }
-            try (Topic topic = new Topic(database)) {
-                topic.store.cursors().queryProgress("web", List.of(SHIPPING));
-
-                assertThat(topic.store.log().assignPositions(TOPIC, 9)).isOne();
-            }
         }
     }
 

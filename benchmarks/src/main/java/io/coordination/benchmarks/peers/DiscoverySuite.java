@@ -158,7 +158,7 @@ public final class DiscoverySuite {
             } while (times.size() < starts && fleet.isLinked());
             goals.addUpperBound(
                     prefix + "seconds until " + size + " instances that start together are all linked directly",
-                    size == FLEET_SIZE ? 10 : Fleet.timeout(size).toSeconds(),
+                    size == FLEET_SIZE ? 10 : (double) Fleet.timeout(size).toSeconds(),
                     Spread.of(times));
             if (fleet.isLinked()) {
                 fleet.measureIdle(prefix, goals);

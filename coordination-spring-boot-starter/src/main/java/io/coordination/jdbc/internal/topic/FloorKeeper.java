@@ -5,6 +5,7 @@ import io.coordination.jdbc.internal.sql.Sql;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Raises the {@link ScanFloors} as messages are handled. Thread-safe. */
@@ -20,15 +21,18 @@ final class FloorKeeper {
     private record Horizon(long time, long transaction, long progress) {}
 
     private final DurableTables tables;
+    private final LongSupplier nanos;
     private final ReentrantLock lock = new ReentrantLock();
 
     // Guarded by the lock
     private @Nullable Horizon horizon;
     private long raisedAtProgress;
-    private long verifiedAt = System.nanoTime() - VERIFICATION_INTERVAL_NANOS;
+    private long verifiedAt;
 
-    FloorKeeper(DurableTables tables) {
+    FloorKeeper(DurableTables tables, LongSupplier nanos) {
         this.tables = tables;
+        this.nanos = nanos;
+        this.verifiedAt = nanos.getAsLong();
     }
 
     /**
@@ -41,8 +45,8 @@ final class FloorKeeper {
             return;
         }
         try {
-            if (System.nanoTime() - verifiedAt >= VERIFICATION_INTERVAL_NANOS) {
-                verifiedAt = System.nanoTime();
+            if (nanos.getAsLong() - verifiedAt >= VERIFICATION_INTERVAL_NANOS) {
+                verifiedAt = nanos.getAsLong();
                 removeWrongFloors();
             }
             if (horizon == null && Math.abs(progress - raisedAtProgress) >= STEP) {

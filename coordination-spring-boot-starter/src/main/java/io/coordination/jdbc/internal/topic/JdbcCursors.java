@@ -37,7 +37,7 @@ public final class JdbcCursors implements Cursors {
 
     public JdbcCursors(DurableTables tables) {
         this.tables = tables;
-        this.floorKeeper = new FloorKeeper(tables);
+        this.floorKeeper = new FloorKeeper(tables, System::nanoTime);
     }
 
     @Override
