@@ -116,6 +116,8 @@ final class JobWalk {
         context.scheduleAfter(0, this::checkStatuses);
         invariantsByJob.values().forEach(this::expectNextTick);
         context.advance(Duration.ofMillis(scenario.length() + scenario.quietPeriod()));
+        // A violation ends the walk early, and the final checks assume a complete one
+        context.throwIfViolated();
         invariantsByJob.values().forEach(job -> job.requireAllTicksUntil(faultsEndAt));
         invariantsByJob
                 .values()
