@@ -64,25 +64,23 @@ final class Fleet implements AutoCloseable {
     }
 
     void measureRollingUpdate(String prefix, GoalTable goals) throws InterruptedException {
-        List<DiscoveredInstance> all = new ArrayList<>(instances);
-        all.forEach(instance -> instance.suspected.clear());
-        List<DiscoveredInstance> stopped = new ArrayList<>();
+        instances.forEach(instance -> instance.suspected.clear());
+        List<String> suspected = new ArrayList<>();
+        List<String> stopped = new ArrayList<>();
         while (stopped.size() < REPLACED_INSTANCES) {
             DiscoveredInstance oldest = instances.remove(0);
-            stopped.add(oldest);
+            // Before it closes its own links
+            suspected.addAll(oldest.suspected);
+            stopped.add(oldest.self.nodeId());
             oldest.close();
             DiscoveredInstance replacement = factory.get();
             instances.add(replacement);
-            all.add(replacement);
             replacement.start();
             Await.until(this::isLinked, "the new instance is linked");
         }
-        List<String> stoppedNodes =
-                stopped.stream().map(instance -> instance.self.nodeId()).toList();
-        double suspicions = all.stream()
-                .flatMap(instance -> instance.suspected.stream())
-                .filter(node -> !stoppedNodes.contains(node))
-                .count();
+        instances.forEach(instance -> suspected.addAll(instance.suspected));
+        suspected.removeAll(stopped);
+        double suspicions = suspected.size();
         goals.addUpperBound(
                 prefix + "false suspicions while " + REPLACED_INSTANCES + " of " + size + " instances are replaced",
                 0,
