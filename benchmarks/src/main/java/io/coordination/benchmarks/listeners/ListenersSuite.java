@@ -11,8 +11,6 @@ import io.coordination.benchmarks.stores.Instance;
 import io.coordination.benchmarks.stores.Instances;
 import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
-import java.lang.management.CompilationMXBean;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,10 +34,9 @@ public final class ListenersSuite {
     /** The number of orders per handler thread and per second of an iteration. */
     private static final int ORDERS_PER_THREAD_SECOND = 100;
 
-    /** The JIT compiler is considered idle when it runs for less than this fraction of a turn. */
-    private static final double IDLE_COMPILER_FRACTION = 0.1;
+    /** The JIT compiler needs one of the cores for about this many turns. */
+    private static final int WARM_UP_TURNS = 8;
 
-    private static final int MAX_WARM_UP_TURNS = 16;
     private static final int SMALL_KEY_COUNT = 20;
 
     /** The number of iterations per round, shared by all rows of the latency table. */
@@ -132,11 +129,7 @@ public final class ListenersSuite {
 
     private void warmUp() throws InterruptedException, ExecutionException {
         // In turns and with pauses, as in the measurement: otherwise its first trials discard compiled code
-        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
-        boolean isCompiling = true;
-        for (int turn = 0; turn < MAX_WARM_UP_TURNS && isCompiling; turn++) {
-            long compiledBefore = compiler.getTotalCompilationTime();
-            long start = System.nanoTime();
+        for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
             Handler handler = turn % 2 == 0 ? Handler.READ_AND_INSERT : Handler.INSERT;
             for (Map.Entry<String, Shop> entry : shops.entrySet()) {
                 // Most of the code is the same for both databases
@@ -144,9 +137,6 @@ public final class ListenersSuite {
                 Shop.Rates unused = entry.getValue().publishAndHandle(handler, isPostgres ? 2 * orders : orders / 4);
                 entry.getValue().verify();
             }
-            double share = (compiler.getTotalCompilationTime() - compiledBefore) * 1e6 / (System.nanoTime() - start);
-            System.out.println("Warm-up turn " + (turn + 1) + ", share of the compiler: " + share);
-            isCompiling = share >= IDLE_COMPILER_FRACTION;
         }
     }
 
