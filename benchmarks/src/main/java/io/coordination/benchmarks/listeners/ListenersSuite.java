@@ -7,6 +7,7 @@ import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
+import io.coordination.benchmarks.report.WarmUp;
 import io.coordination.benchmarks.stores.Instance;
 import io.coordination.benchmarks.stores.Instances;
 import io.coordination.benchmarks.stores.Servers;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.springframework.modulith.events.ApplicationModuleListener;
 
@@ -33,9 +33,6 @@ public final class ListenersSuite {
 
     /** The number of orders per handler thread and per second of an iteration. */
     private static final int ORDERS_PER_THREAD_SECOND = 100;
-
-    /** The JIT compiler needs one of the cores for about this many turns. */
-    private static final int WARM_UP_TURNS = 8;
 
     private static final int SMALL_KEY_COUNT = 20;
 
@@ -127,9 +124,9 @@ public final class ListenersSuite {
                         + " calls the handler in a transaction. No message is stored."));
     }
 
-    private void warmUp() throws InterruptedException, ExecutionException {
+    private void warmUp() throws Exception {
         // In turns and with pauses, as in the measurement: otherwise its first trials discard compiled code
-        for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
+        WarmUp.untilCompiled(turn -> {
             Handler handler = turn % 2 == 0 ? Handler.READ_AND_INSERT : Handler.INSERT;
             for (Map.Entry<String, Shop> entry : shops.entrySet()) {
                 // Most of the code is the same for both databases
@@ -137,7 +134,7 @@ public final class ListenersSuite {
                 Shop.Rates unused = entry.getValue().publishAndHandle(handler, isPostgres ? 2 * orders : orders / 4);
                 entry.getValue().verify();
             }
-        }
+        });
     }
 
     /** Starts applications with two instances each, only one of which has the listener. */

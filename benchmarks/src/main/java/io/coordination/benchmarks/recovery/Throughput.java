@@ -3,12 +3,11 @@ package io.coordination.benchmarks.recovery;
 import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
+import io.coordination.benchmarks.report.WarmUp;
 import io.coordination.benchmarks.stores.Schedule;
 import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
 import io.coordination.benchmarks.stores.Trials;
-import java.lang.management.CompilationMXBean;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -20,11 +19,6 @@ import java.util.Set;
 
 /** Measures the throughput of the compared implementations on one database. */
 final class Throughput {
-
-    /** The JIT compiler is considered idle when it runs for less than this fraction of a trial. */
-    private static final double IDLE_COMPILER_FRACTION = 0.1;
-
-    private static final int MAXIMUM_WARM_UP_TRIALS = 15;
 
     private static final List<String> COLUMNS = List.of(
             "",
@@ -75,21 +69,12 @@ final class Throughput {
         }
     }
 
-    /**
-     * Runs trials until the JIT compiler is idle. On two cores, the compiler uses a third of the CPU for up to a
-     * minute, which slows the implementation under test.
-     */
     private void warmUp(Shop shop, Implementation implementation, List<Workload> workloads) throws Exception {
-        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         Duration duration = schedule.iteration().multipliedBy(3);
-        for (int trial = 0; trial < MAXIMUM_WARM_UP_TRIALS; trial++) {
-            long before = compiler.getTotalCompilationTime();
+        WarmUp.untilCompiled(trial -> {
             Shop.Result unused =
                     shop.run(implementation, workloads.get(trial % workloads.size()), Shop.MAXIMUM_THREADS, duration);
-            if (compiler.getTotalCompilationTime() - before < IDLE_COMPILER_FRACTION * duration.toMillis()) {
-                return;
-            }
-        }
+        });
     }
 
     private void addTable(String title, Shop shop, Set<Implementation> implementations, Workload workload, int threads)
