@@ -24,7 +24,10 @@ final class MessageCapacity {
         this.freeBytes = new Semaphore(this.maxBytes);
     }
 
-    /** The caller must later call {@link #release}. Handlers never wait, because other instances may be waiting for them. */
+    /**
+     * The caller must later call {@link #release}. Handlers never wait, because other instances may be waiting for
+     * them.
+     */
     void reserve(String topic, Body payload, PublishOptions options) {
         Duration timeout = HandlerCall.isHandling() ? Duration.ZERO : options.waitAtMost();
 

@@ -47,7 +47,10 @@ final class LinkLimits {
      */
     static final int MAX_UNPACED_INSTANCES = 12;
 
-    /** A dial attempt that has no response after this time, or twice as long as the last handshake, no longer delays the next attempt. */
+    /**
+     * A dial attempt that has no response after this time, or twice as long as the last handshake, no longer delays the
+     * next attempt.
+     */
     static final Duration SLOW_DIAL_THRESHOLD = Duration.ofSeconds(1);
 
     /** After a slower handshake, the next attempt waits {@link #DIAL_PAUSE_FACTOR} times the excess. */

@@ -116,8 +116,8 @@ final class Membership {
     }
 
     /**
-     * A slow handshake means that one end is short of processor time. Further handshakes would then delay each other and
-     * the pings until they time out, and their retries would keep the load up.
+     * A slow handshake means that one end is short of processor time. Further handshakes would then delay each other
+     * and the pings until they time out, and their retries would keep the load up.
      */
     private void onHandshakeCompleted(long nanos, Moment now) {
         handshakeNanos = nanos;

@@ -28,7 +28,9 @@ final class DurableTopic {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
     private static final int PAGE_SIZE = 512;
 
-    /** When messages arrive faster than one per round trip, a pause lets more of them share a transaction and its flush. */
+    /**
+     * When messages arrive faster than one per round trip, a pause lets more of them share a transaction and its flush.
+     */
     private static final long PAUSE_PER_MESSAGE_NANOS = Duration.ofMillis(2).toNanos();
 
     private static final long MAX_PAUSE_NANOS = Duration.ofMillis(20).toNanos();

@@ -140,7 +140,6 @@ final class JobStateMachine {
     }
 
     void onRead(@Nullable Row row, ClockReading now) {
-
         view.onRead(row, now);
         standby.onRead(view.state(), localRun != null);
         timetable.capMissedUntil(now.time());
@@ -239,7 +238,6 @@ final class JobStateMachine {
             return writeEnd(state, withStaleLock.withRunEnded(running, crash, settings), crash, now);
         }
         long nextCheckAt = now.nanos() + Math.min(heartbeatIntervalNanos, view.nanosUntilStale());
-
         nextStepAt = Math.min(nextCheckAt, standby.nextTickAt(state, now));
         return null;
     }

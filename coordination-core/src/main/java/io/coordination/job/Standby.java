@@ -20,7 +20,10 @@ final class Standby {
     /** Whether another instance has run the job since this one. */
     private boolean isStandingBy;
 
-    /** The last success at the previous read. A later one is that of another instance, unless this one has claimed a tick since. */
+    /**
+     * The last success at the previous read. A later one is that of another instance, unless this one has claimed a
+     * tick since.
+     */
     private Instant knownSuccess = Instant.MAX;
 
     Standby(Timetable timetable) {

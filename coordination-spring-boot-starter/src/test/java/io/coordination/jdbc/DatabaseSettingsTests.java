@@ -1,11 +1,19 @@
 package io.coordination.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
+import io.coordination.channel.Body;
+import io.coordination.durable.Cursors.Changes;
+import io.coordination.durable.DurableStore;
+import io.coordination.durable.TopicLog.AddedMessage;
+import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Holder;
@@ -17,9 +25,14 @@ import io.coordination.lock.Ticket;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateManagers;
 import io.coordination.time.Moment;
+import io.coordination.work.internal.Headers;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Verifies that the starter's statements behave the same under server and driver settings that applications commonly
@@ -37,6 +51,11 @@ class DatabaseSettingsTests {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Resource seat = Resource.of("seat", UUID.randomUUID().toString());
+
+    @AfterAll
+    static void closeConnections() {
+        JdbcTopicTables.closeConnections();
+    }
 
     @ParameterizedTest
     @StoreSource({
@@ -69,7 +88,17 @@ class DatabaseSettingsTests {
         "MYSQL, compensateOnDuplicateKeyUpdateCounts=true"
     })
     void worksWithServerSetting(RealDatabase database, String setting) throws Exception {
-        assertEverythingWorks(new DriverManagerDataSource(database.url() + "&" + setting));
+        String url = database.url() + "&" + setting;
+        assertEverythingWorks(new DriverManagerDataSource(url));
+        new JdbcTopicTables(database, "settings").clear();
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setJdbcUrl(url);
+            pool.setMaximumPoolSize(1);
+            try (OwnConnections connections = JdbcTopicTables.ownConnectionsLike(pool)) {
+                JdbcTopicTables tables = new JdbcTopicTables(pool, connections, "settings").prepared();
+                assertCommittedMessagesReachTheLog(pool, tables.store());
+            }
+        }
     }
 
     /** In these modes, MariaDB assigns all columns simultaneously or treats an empty string as null. */
@@ -197,6 +226,38 @@ class DatabaseSettingsTests {
         MessageId message = new MessageId(new ProcessId("there", 1), 1);
         assertThat(inbox.handleOnce("board", message, () -> {})).isTrue();
         assertThat(inbox.handleOnce("board", message, () -> {})).isFalse();
+    }
+
+    private static void assertCommittedMessagesReachTheLog(DataSource pool, DurableStore store) {
+        JdbcTransactionManager manager = new JdbcTransactionManager(pool);
+        TransactionTracker.attachTo(manager);
+        TransactionTemplate transaction = new TransactionTemplate(manager);
+        JdbcTemplate jdbc = new JdbcTemplate(pool);
+        store.cursors().change("sales", progress -> new Changes(List.of(), List.of()));
+        List<AddedMessage> published = new ArrayList<>();
+        Consumer<String> publish = payload -> published.add(store.log()
+                .append(new ProcessId("web", 1), "sales", Body.of(payload.getBytes(UTF_8)), Headers.NONE, () -> {}));
+
+        transaction.executeWithoutResult(status -> publish.accept("with the commit"));
+        transaction.executeWithoutResult(status -> {
+            publish.accept("early");
+            jdbc.execute("savepoint own");
+            publish.accept("undone");
+            jdbc.execute("rollback to savepoint own");
+            publish.accept("last");
+        });
+        assertThat(published)
+                .extracting(message -> message.isUndone().getAsBoolean())
+                .containsExactly(false, false, true, false);
+        transaction.executeWithoutResult(status -> {
+            publish.accept("rolled back");
+            status.setRollbackOnly();
+        });
+
+        store.log().assignPositions("sales", 9);
+        assertThat(store.log().read("sales", 0, 9))
+                .extracting(entry -> new String(entry.payload().bytes(), UTF_8))
+                .containsExactly("with the commit", "early", "last");
     }
 
     private void assertStatesPersist(DataSource dataSource) throws Exception {

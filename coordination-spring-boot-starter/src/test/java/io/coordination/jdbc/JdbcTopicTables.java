@@ -1,5 +1,7 @@
 package io.coordination.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.causal.Outbox;
 import io.coordination.durable.DurableStore;
 import io.coordination.jdbc.internal.connection.Database;
@@ -36,9 +38,13 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
     private final DurableStore store;
 
     JdbcTopicTables(RealDatabase database, String cluster) {
-        pool = database.dataSource();
-        tables =
-                new DurableTables(TABLE, cluster, pool, CONNECTIONS.computeIfAbsent(database, JdbcTopicTables::create));
+        this(database.dataSource(), CONNECTIONS.computeIfAbsent(database, JdbcTopicTables::create), cluster);
+    }
+
+    /** Reaches existing tables through other connections. */
+    JdbcTopicTables(DataSource pool, OwnConnections connections, String cluster) {
+        this.pool = pool;
+        tables = new DurableTables(TABLE, cluster, pool, connections);
         outbox = new JdbcOutbox(pool, TABLE, cluster);
         store = new DurableStore(
                 new JdbcTopicLog(tables, outbox.writer),
@@ -61,13 +67,23 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
                 jdbc.execute(change.statement(table));
             }
         }
-        return new OwnConnections(
-                database.dataSourceFromUrl(), TABLE.name(), Dialect::idleTransactionTimeout, reason -> {});
+        return ownConnectionsLike(database.dataSourceFromUrl());
+    }
+
+    static OwnConnections ownConnectionsLike(DataSource pool) {
+        return new OwnConnections(pool, TABLE.name(), Dialect::idleTransactionTimeout, reason -> {});
     }
 
     static void closeConnections() {
         CONNECTIONS.values().forEach(OwnConnections::close);
         CONNECTIONS.clear();
+    }
+
+    /** Looks up the tables as an instance does at its start, before publishers can hold all connections of the pool. */
+    JdbcTopicTables prepared() {
+        assertThat(tables.findProblem()).isEmpty();
+        outbox.writer.prepare();
+        return this;
     }
 
     /** Deletes the rows of all clusters. */

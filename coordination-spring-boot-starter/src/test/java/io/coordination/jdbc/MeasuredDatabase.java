@@ -55,7 +55,10 @@ final class MeasuredDatabase implements AutoCloseable {
         pool.setMinimumIdle(0);
     }
 
-    /** Adds rows to a table. In the values, {@code n} is the number of the row, and {@code id} 32 digits that differ for each. */
+    /**
+     * Adds rows to a table. In the values, {@code n} is the number of the row, and {@code id} 32 digits that differ for
+     * each.
+     */
     void fill(String table, int tenThousands, String values) {
         admin.execute("insert into " + table + " select " + values
                 + " from (select n, md5(concat(n, '')) as id from (select 1 + a.d + 10 * b.d + 100 * c.d + 1000 * d.d + 10000 * e.d as n from "

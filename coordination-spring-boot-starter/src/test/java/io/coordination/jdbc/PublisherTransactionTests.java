@@ -34,6 +34,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -72,7 +74,7 @@ class PublisherTransactionTests {
         JdbcTransactionManager manager = new JdbcTransactionManager(database.dataSource());
         TransactionTracker.attachTo(manager);
         transaction = new TransactionTemplate(manager);
-        tables = new JdbcTopicTables(database, "production");
+        tables = new JdbcTopicTables(database, "production").prepared();
         log = tables.store().log();
         tables.clear();
         tables.store().cursors().change(TOPIC, progress -> new Changes(List.of(), List.of()));
@@ -223,6 +225,43 @@ class PublisherTransactionTests {
         assertThat(payloads()).isEmpty();
 
         assertThat(jdbc.queryForList("select 1 from sale where seat = ?", seat)).isEmpty();
+    }
+
+    @Test
+    void twentyPublishersForEachPooledConnectionLoseNothing() {
+        int publishers = 200;
+        ExecutorService threads = Executors.newFixedThreadPool(publishers);
+        Phaser together = new Phaser(publishers);
+        IntConsumer publisher = number -> {
+            together.arriveAndAwaitAdvance();
+            transaction.executeWithoutResult(status -> {
+                publish(number + " first");
+                if (number % 2 == 0) {
+                    jdbc.execute("select 1");
+                }
+                publish(number + " second");
+                if (number % 5 == 0) {
+                    status.setRollbackOnly();
+                }
+            });
+        };
+
+        try {
+            CompletableFuture.allOf(IntStream.range(0, publishers)
+                            .mapToObj(number -> CompletableFuture.runAsync(() -> publisher.accept(number), threads))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
+        } finally {
+            threads.shutdown();
+        }
+
+        assertThat(payloads().stream()
+                        .collect(Collectors.groupingBy(payload -> Integer.valueOf(payload.split(" ", 2)[0]))))
+                .hasSize(publishers * 4 / 5)
+                .allSatisfy((number, messages) -> {
+                    assertThat(number % 5).isNotZero();
+                    assertThat(messages).containsExactly(number + " first", number + " second");
+                });
     }
 
     @Test

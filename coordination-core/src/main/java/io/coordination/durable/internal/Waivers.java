@@ -96,7 +96,9 @@ public final class Waivers {
         }
     }
 
-    /** Records a subscriber that needs the broadcast. It gets every message once {@link #revocationEndsAt} has passed. */
+    /**
+     * Records a subscriber that needs the broadcast. It gets every message once {@link #revocationEndsAt} has passed.
+     */
     public void addSubscriber(String topic) {
         subscriberCounts.merge(topic, 1, Integer::sum);
         if (ownWaivers.containsKey(topic)) {

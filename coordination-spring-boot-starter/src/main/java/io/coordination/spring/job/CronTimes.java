@@ -45,7 +45,7 @@ public final class CronTimes {
                                 : after -> nextByTimeOfDay(cron, zone, after)));
     }
 
-    /** Each step of a job asks for the same few ticks again, and a search takes longer than the rest of the step. */
+    /** Each step of a job asks for the same few ticks again, and the searches would take half of its time. */
     private static Function<Instant, @Nullable Instant> remembering(Function<Instant, @Nullable Instant> search) {
         ConcurrentLruCache<Long, Optional<Instant>> ticks = new ConcurrentLruCache<>(
                 REMEMBERED_SEARCHES, second -> Optional.ofNullable(search.apply(Instant.ofEpochSecond(second))));

@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 
 /**
  * Runs the {@link Waivers} of three processes over links that lose, repeat and delay their notices, while subscribers
- * come and go, processes restart, and newcomers that no publisher knows join through them. No process may skip the broadcast for a subscriber whose subscription has returned.
+ * come and go, processes restart, and newcomers that no publisher knows join through them. No process may skip the
+ * broadcast for a subscriber whose subscription has returned.
  */
 final class WaiversWalk {
 

@@ -84,23 +84,21 @@ final class ConnectionPool implements AutoCloseable {
     <T> T execute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
+            boolean isUnvalidated = false;
             acquireSlot(purpose, deadline, timeout);
             try {
                 Entry entry = borrow(purpose);
-                if (entry == null) {
-                    continue;
-                } else if (purpose != Purpose.READ || !entry.needsValidation()) {
-                    return execute(entry, timeout, work);
+                isUnvalidated = entry != null && purpose == Purpose.READ && entry.needsValidation();
+                if (entry != null) {
+                    Duration limit = isUnvalidated ? Collections.min(List.of(timeout, VALIDATION_TIMEOUT)) : timeout;
+                    return execute(entry, limit, work);
                 }
-                try {
-                    return execute(entry, Collections.min(List.of(timeout, VALIDATION_TIMEOUT)), work);
-                } catch (SQLException | RuntimeException failure) {
-                    if (SqlErrors.isStatementError(failure)) {
-                        throw failure;
-                    }
-                    log.debug("A read on an idle connection has failed, and is repeated on a new one", failure);
-                    closeIdle(idleEntry -> true);
+            } catch (SQLException | RuntimeException failure) {
+                if (!isUnvalidated || SqlErrors.isStatementError(failure)) {
+                    throw failure;
                 }
+                log.debug("A read on an idle connection has failed, and is repeated on a new one", failure);
+                closeIdle(idleEntry -> true);
             } finally {
                 releaseSlot(purpose);
             }

@@ -346,7 +346,7 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return null;
     }
 
-    /** Returns a function that joins statements with the commit of the caller's transaction, or null if that is not possible. */
+    /** Returns a function that joins statements with the commit of the caller's transaction, or null if none can. */
     default @Nullable Function<List<Sql>, Sql> joinWithCommit(JdbcOperations jdbc) {
         return null;
     }
@@ -356,7 +356,7 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return false;
     }
 
-    /** Runs an insert, and returns the addresses by which {@link #updateOwnRows} finds its rows, in the order of the ids. */
+    /** Runs an insert, and returns the addresses that {@link #updateOwnRows} needs, in the order of the ids. */
     default List<String> insertOwnRows(JdbcOperations jdbc, Sql insert, List<String> ids) {
         jdbc.update(insert.text(), insert.values());
         return ids;
@@ -392,7 +392,9 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return "";
     }
 
-    /** Returns the suffix that makes an insert update these columns of an existing id. Only for {@link #scansDeadRows}. */
+    /**
+     * Returns the suffix that makes an insert update these columns of an existing id. Only for {@link #scansDeadRows}.
+     */
     default String replaceDuplicateClause(List<String> columns) {
         throw new UnsupportedOperationException();
     }

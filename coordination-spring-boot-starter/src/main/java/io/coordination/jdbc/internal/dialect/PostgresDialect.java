@@ -63,8 +63,8 @@ public record PostgresDialect() implements Dialect {
             ", set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)";
 
     /**
-     * Plans each statement for the current size of its tables. A plan that is cached while they are empty may read a whole
-     * index, in a join or to find a list of ids. The setting exists since version 12.
+     * Plans each statement for the current size of its tables. A plan that is cached while they are empty may read a
+     * whole index, in a join or to find a list of ids. The setting exists since version 12.
      */
     private static final String REPLAN =
             ", case when current_setting('plan_cache_mode', true) is not null then set_config('plan_cache_mode', 'force_custom_plan', true) end";

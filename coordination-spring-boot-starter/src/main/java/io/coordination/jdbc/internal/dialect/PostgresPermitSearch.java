@@ -13,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The statement that acquires the first available permit. It computes permit ids the same way as {@link TableFormat}. */
+/**
+ * The statement that acquires the first available permit. It computes permit ids the same way as {@link TableFormat}.
+ */
 final class PostgresPermitSearch {
 
     private static final String SQL = """

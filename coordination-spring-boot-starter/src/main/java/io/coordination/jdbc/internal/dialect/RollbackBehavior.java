@@ -92,7 +92,10 @@ public enum RollbackBehavior {
     private static final String RELEASE_SAVEPOINT = "release " + SET_SAVEPOINT;
     private static final String COUNT_ROLLBACKS = "show session status like 'Handler_rollback'";
 
-    /** @param commitIfIntact checks, runs the given statements and commits in one round trip, or null if the database cannot do that */
+    /**
+     * @param commitIfIntact checks, runs the given statements and commits in one round trip, or null if the database
+     *     cannot do that
+     */
     public record MarkerChecks(
             ConnectionCallback<TransactionState> check,
             @Nullable Function<List<Sql>, ConnectionCallback<TransactionState>> commitIfIntact) {}

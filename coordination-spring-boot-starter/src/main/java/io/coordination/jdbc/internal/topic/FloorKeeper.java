@@ -112,7 +112,10 @@ final class FloorKeeper {
                 .add(")");
     }
 
-    /** A clock that is set back, or an operator, may have put a row below its floor. A retired listener leaves one behind. */
+    /**
+     * A clock that is set back, or an operator, may have put a row below its floor. A retired listener leaves one
+     * behind.
+     */
     private void removeWrongFloors() {
         tables.runWithoutTransaction(statements -> statements.count(new Sql(
                         "delete from " + tables.cursor + " f where f.scope_id = ? and not exists (select 1 from "

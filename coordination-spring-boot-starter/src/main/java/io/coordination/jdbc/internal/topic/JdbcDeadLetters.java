@@ -31,7 +31,10 @@ public final class JdbcDeadLetters implements DeadLetterStore {
 
     private final DurableTables tables;
 
-    /** The SQL fragment that selects this cluster's dead letters that are not being redelivered.  The databases would turn {@code not exists} into a join that may scan the log. */
+    /**
+     * The SQL fragment that selects this cluster's dead letters that are not being redelivered. The databases would
+     * turn {@code not exists} into a join that may scan the log.
+     */
     private final String fromClause;
 
     public JdbcDeadLetters(DurableTables tables) {

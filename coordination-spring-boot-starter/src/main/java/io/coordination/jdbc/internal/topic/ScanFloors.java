@@ -25,7 +25,10 @@ record ScanFloors(String cursorTable) {
         return from(dialect, column, "f.log_position", cursorId);
     }
 
-    /** Returns a further condition for a column of times. A clock that is set back writes rows below the floor, so the condition has no effect until the clock has passed it by the margin. */
+    /**
+     * Returns a further condition for a column of times. A clock that is set back writes rows below the floor, so the
+     * condition has no effect until the clock has passed it by the margin.
+     */
     Sql fromTime(Dialect dialect, String column, Sql cursorId) {
         return from(
                 dialect,

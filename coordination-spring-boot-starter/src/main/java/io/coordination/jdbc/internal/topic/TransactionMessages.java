@@ -53,7 +53,9 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
 
     private boolean isWriteScheduled;
 
-    /** The failure of an insert whose messages {@code publish} had already accepted. The application may have caught it. */
+    /**
+     * The failure of an insert whose messages {@code publish} had already accepted. The application may have caught it.
+     */
     private @Nullable RuntimeException delayedFailure;
 
     /** @param address see {@link Dialect#insertOwnRows} */
@@ -190,7 +192,9 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
         return messages.isEmpty() ? List.of() : inserts.insertAll(dialect, messages);
     }
 
-    /** Returns the keys of the updated rows. The application has undone the others, perhaps without Spring's knowledge. */
+    /**
+     * Returns the keys of the updated rows. The application has undone the others, perhaps without Spring's knowledge.
+     */
     private Set<String> updateTimestamps() {
         Set<String> updated = new HashSet<>();
         for (int from = 0; from < unstamped.size(); from += MAX_MESSAGES_PER_INSERT) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Something in a transaction that a rollback removes, and that no other transaction can put back.
  *
  * @param isRow whether it is a row of the starter's tables, which the release of an earlier savepoint keeps
- * @param commitIfIntact checks, runs the given statements and commits in one round trip, or null if that is not possible
+ * @param commitIfIntact checks, runs the given statements and commits in one round trip, or null if that is not
+ *     possible
  */
 record Marker(
         boolean isRow,

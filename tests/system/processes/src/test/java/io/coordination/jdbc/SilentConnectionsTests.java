@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 import io.coordination.ProcessId;
@@ -17,6 +18,7 @@ import io.coordination.test.network.Wire;
 import java.net.URI;
 import java.sql.Connection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -31,8 +33,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mariadb.jdbc.MariaDbDataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.dao.DataAccessException;
@@ -54,10 +54,15 @@ class SilentConnectionsTests {
 
     private static final Resource SEAT = Resource.named("seat");
 
+    /** After this time, a dedicated connection is no longer assumed to work. */
+    private static final Duration IDLE_TIME = Duration.ofSeconds(1);
+
     /** A process that starts while Redis is being unpacked inherits the open file, which then cannot be executed. */
     @BeforeAll
-    static void startRedis() {
+    static void startServers() {
         RealRedis.connections();
+        RealDatabase.POSTGRESQL.dataSource();
+        RealDatabase.MARIADB.dataSource();
     }
 
     @ParameterizedTest
@@ -89,9 +94,7 @@ class SilentConnectionsTests {
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MARIADB"})
     void databaseLocksRecoverAndOutboxCallTimesOut(RealDatabase database) throws Exception {
-        String url = database == RealDatabase.POSTGRESQL
-                ? ((PGSimpleDataSource) database.unpooledDataSource()).getURL() + "&user=postgres"
-                : ((MariaDbDataSource) database.unpooledDataSource()).getUrl();
+        String url = database.url();
         int port = URI.create(url.substring("jdbc:".length())).getPort();
         LockTable table = StoppedClock.newTable(database.dataSource());
         RealDatabase.runScript(database.dataSource(), OutboxTable.SCRIPT, sql -> sql);
@@ -112,6 +115,28 @@ class SilentConnectionsTests {
                 awaitLockRecovery(store, heldRequest);
                 assertThatException().isThrownBy(hangingCall::join).withCauseInstanceOf(DataAccessException.class);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    void firstReadOfJobsSucceeds(RealDatabase database) {
+        String url = database.url();
+        int port = URI.create(url.substring("jdbc:".length())).getPort();
+        RealDatabase.runScript(database.dataSource(), JobTable.SCRIPT, sql -> sql);
+        try (Firewall firewall = new Firewall(port);
+                DedicatedConnections connections = new DedicatedConnections(
+                        new DriverManagerDataSource(url.replace(":" + port, ":" + firewall.port())),
+                        new LockTable(LockTable.DEFAULT_NAME))) {
+            JdbcJobStore store =
+                    new JdbcJobStore(connections, new JobTable(JobTable.DEFAULT_NAME, "shop"), Duration.ofMinutes(1));
+            Instant before = store.read(List.of("report")).now();
+            long usedAt = System.nanoTime();
+            awaitRecovery().until(() -> System.nanoTime() - usedAt > IDLE_TIME.toNanos());
+
+            firewall.dropConnections();
+
+            assertThat(store.read(List.of("report")).now()).isAfter(before);
         }
     }
 
