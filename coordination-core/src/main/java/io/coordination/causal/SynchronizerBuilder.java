@@ -46,6 +46,7 @@ public final class SynchronizerBuilder {
 
     Duration shutdownTimeout = Duration.ofSeconds(5);
     Map<String, Publishing> topics = Map.of();
+    Publishing defaultPublishing = Publishing.NOW;
     UnaryOperator<String> topicKeyResolver = UnaryOperator.identity();
     Transactions transactions = Transactions.NONE;
     Messaging messaging = Messaging.lenient();
@@ -147,13 +148,23 @@ public final class SynchronizerBuilder {
             Map<String, Publishing> byTopic, UnaryOperator<String> keyResolver, Transactions value) {
         topicKeyResolver = Objects.requireNonNull(keyResolver, "keyResolver");
         topics = new HashMap<>(byTopic);
-        topics.values().removeIf(publishing -> publishing == Publishing.NOW);
+
         transactions = Objects.requireNonNull(value, "transactions");
         return this;
     }
 
     /**
-     * Sets the outbox that stores the messages of {@linkplain Publishing#DURABLE durable} topics until they are
+     * Makes the topics that have no {@linkplain #publishing publishing mode} send their messages after the commit.
+     *
+     * @hidden
+     */
+    @Internal
+    public SynchronizerBuilder afterCommitByDefault() {
+        defaultPublishing = Publishing.AFTER_COMMIT;
+        return this;
+    }
+
+    /** Sets the outbox that stores the messages of {@linkplain Publishing#DURABLE durable} topics until they are
      * handled.
      *
      * @param manager the lock manager, whose locks indicate whether another instance is still running
@@ -193,7 +204,11 @@ public final class SynchronizerBuilder {
         if (keptDeadLetters != null) {
             keptDeadLetters.attach(synchronizer);
         }
-        return topics.isEmpty() && isDurable == null ? synchronizer : new TransactionalSynchronizer(synchronizer, this);
+        boolean ignoresTransactions =
+                defaultPublishing == Publishing.NOW && topics.values().stream().allMatch(Publishing.NOW::equals);
+        return ignoresTransactions && isDurable == null
+                ? synchronizer
+                : new TransactionalSynchronizer(synchronizer, this);
     }
 
     Observers<MessageObserver> allObservers() {

@@ -23,6 +23,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     private final CrossInstanceSynchronizer target;
     private final Map<String, Publishing> publishingByTopic;
+    private final Publishing defaultPublishing;
     private final UnaryOperator<String> topicKeyResolver;
     private final BiPredicate<String, PublishOptions> isDurable;
     private final Transactions transactions;
@@ -34,10 +35,12 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     private final Duration shutdownTimeout;
     private final Executor workers = Workers.onDemand("coordination-end");
     private volatile boolean isStarted;
+    private volatile boolean hasDurableTopic;
 
     TransactionalSynchronizer(PeerSynchronizer target, SynchronizerBuilder builder) {
         this.target = target;
         publishingByTopic = builder.topics;
+        defaultPublishing = builder.defaultPublishing;
         topicKeyResolver = builder.topicKeyResolver;
         isDurable = Objects.requireNonNullElse(builder.isDurable, (topic, options) -> false);
         transactions = builder.transactions;
@@ -71,6 +74,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
             abandonedMessages = null;
         }
         shutdownTimeout = builder.shutdownTimeout;
+        hasDurableTopic = publishingByTopic.containsValue(Publishing.DURABLE);
     }
 
     @Override
@@ -80,11 +84,11 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         }
         // Serialize before the commit, because the caller may modify the payload later and should see a serialization
         // failure immediately
-        Publishing publishing = publishingByTopic.get(topicKeyResolver.apply(topic));
+        Publishing publishing = publishingByTopic.getOrDefault(topicKeyResolver.apply(topic), defaultPublishing);
         if (publishing == Publishing.DURABLE || isDurable.test(topic, options)) {
             return payloadSerializer.publish(topic, payload, options, Envelope.MAX_PAYLOAD_BYTES, this::publishDurably);
         }
-        return publishing == null
+        return publishing == Publishing.NOW
                 ? target.publish(topic, payload, options)
                 : payloadSerializer.publish(
                         topic, payload, options, MessageSettings.LARGEST_PAYLOAD, this::publishAfterCommit);
@@ -115,6 +119,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     private CompletionStage<MessageId> publishDurably(String topic, Body payload, PublishOptions options) {
         DurablePublisher publisher = Objects.requireNonNull(durablePublisher);
+        hasDurableTopic = true;
         if (isStarted) {
             // The first durable topic may have become known only after the start
             Objects.requireNonNull(abandonedMessages).start();
@@ -135,7 +140,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     public void start() {
         target.start();
         isStarted = true;
-        if (abandonedMessages != null && publishingByTopic.containsValue(Publishing.DURABLE)) {
+        if (abandonedMessages != null && hasDurableTopic) {
             abandonedMessages.start();
         }
     }

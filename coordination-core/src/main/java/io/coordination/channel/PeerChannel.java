@@ -53,6 +53,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     private final Membership membership;
     private final LinkLog log = new LinkLog();
     private boolean closed;
+    private boolean isSuspended;
 
     PeerChannel(PeerChannelBuilder source) {
         this.identity = source.identity();
@@ -101,6 +102,36 @@ public final class PeerChannel implements Channel, AutoCloseable {
     /** Closes all links and sends the reason to the remote ends. */
     public void disconnect(String reason) {
         links.forEach(link -> link.closeGracefully(reason));
+    }
+
+    /**
+     * Closes the links and the port until {@link #resume} is called. To the other instances, this is a partition.
+     *
+     * @hidden
+     */
+    @Internal
+    public void suspend() {
+        withLock(() -> isSuspended = true);
+        disconnect(suspendedRefusal().reason);
+        transport.suspend();
+    }
+
+    /**
+     * Opens the port and the links again. Does nothing unless the channel is suspended.
+     *
+     * @hidden
+     */
+    @Internal
+    public void resume() {
+        if (withLock(() -> isSuspended)) {
+            transport.resume();
+            withLock(() -> isSuspended = false);
+            scheduleTick(time.nanos());
+        }
+    }
+
+    private LinkRefusedException suspendedRefusal() {
+        return LinkRefusedException.temporary(identity.self() + " is stopped.");
     }
 
     @Override
@@ -238,7 +269,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     /** Returns the time at which the next tick is due. */
     private long tick() {
         links.forEach(LinkRunner::tick);
-        List<Route> toDial = withLock(() -> closed ? List.of() : membership.tick(time.now()));
+        List<Route> toDial = withLock(() -> closed || isSuspended ? List.of() : membership.tick(time.now()));
         toDial.forEach(route -> transport.dial(route.address, open(route)));
         if (expectsOthers && !discovers()) {
             expectsOthers = withLock(membership::willDialBack);
@@ -247,7 +278,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
         long nextLinkTickAt =
                 links.stream().mapToLong(LinkRunner::nextTickAt).min().orElse(Long.MAX_VALUE);
         long nextCheckAt = time.nanos() + LinkLimits.PING_INTERVAL.toNanos();
-        return applyMinInterval(Math.min(Math.min(nextLinkTickAt, nextCheckAt), withLock(membership::nextDue)));
+        long nextDialAt = withLock(() -> isSuspended ? Alarm.NEVER : membership.nextDue());
+        return applyMinInterval(Math.min(Math.min(nextLinkTickAt, nextCheckAt), nextDialAt));
     }
 
     /** Makes {@link #tick} run no later than the given time. */
@@ -261,7 +293,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     private void notifyWatchers(MemberChange change) {
         // Changes that this process causes by closing are not logged
-        if (!withLock(() -> closed)) {
+        if (!withLock(() -> closed || isSuspended)) {
             log.logMemberChange(change);
         }
         watchers.forEach(watcher -> watcher.accept(change));
@@ -293,6 +325,9 @@ public final class PeerChannel implements Channel, AutoCloseable {
             try {
                 if (closed) {
                     throw LinkRefusedException.temporary(LinkRefusedException.shutdownReason(identity.self()));
+                }
+                if (isSuspended) {
+                    throw suspendedRefusal();
                 }
                 if (link.stoppedDuringHandshake.contains(process)) {
                     throw LinkRefusedException.temporary(process + " has stopped since this handshake began.");

@@ -1,5 +1,6 @@
 package io.coordination.channel;
 
+import io.coordination.Internal;
 import java.net.URI;
 
 /**
@@ -19,6 +20,23 @@ public interface Transport extends AutoCloseable {
 
     /** Starts opening a pipe. The listener is notified of success or failure. */
     void dial(URI address, Pipe.Listener listener);
+
+    /**
+     * Closes the port and all pipes until {@link #resume} is called. Blocks briefly.
+     *
+     * @hidden
+     */
+    @Internal
+    default void suspend() {}
+
+    /**
+     * Opens the port again. Its number may differ.
+     *
+     * @throws LinkException if the transport cannot listen
+     * @hidden
+     */
+    @Internal
+    default void resume() {}
 
     /** Closes all pipes and stops accepting new ones. Idempotent. */
     @Override

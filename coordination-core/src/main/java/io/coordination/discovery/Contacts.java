@@ -32,6 +32,7 @@ final class Contacts {
     private record Registration(ProcessId process, String details) {}
 
     final String ownDetails;
+    final List<URI> ownAddresses;
     private final ProcessKey key;
     private final Optional<LegacyKeys> legacyKeys;
     private final DirectTransport directTransport;
@@ -46,8 +47,8 @@ final class Contacts {
         this.security = security;
         legacyKeys = security.legacyRejectionReason() == null ? LegacyKeys.generate() : Optional.empty();
         String legacyKey = legacyKeys.map(LegacyKeys::publicKey).orElse(RegistrationDetails.NO_KEY);
-        ownDetails =
-                new RegistrationDetails(legacyKey, key.fingerprint(), mailbox, directTransport.addresses()).toText();
+        ownAddresses = directTransport.addresses();
+        ownDetails = new RegistrationDetails(legacyKey, key.fingerprint(), mailbox, ownAddresses).toText();
     }
 
     List<Contact> resolve(Collection<Registry.Entry> entries) {

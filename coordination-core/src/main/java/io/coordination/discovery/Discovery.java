@@ -34,7 +34,7 @@ import org.slf4j.event.Level;
  * @hidden
  */
 @Internal
-public final class Discovery {
+public final class Discovery implements AutoCloseable {
     /** A human-readable description of the consequence and the remedy if an instance is {@link #unreachable}. */
     public static final String UNREACHABLE_ADVICE = UnreachableInstances.ADVICE;
 
@@ -182,9 +182,15 @@ public final class Discovery {
      * {@return a future that completes when the shutdown notices have been sent through the store} Closes the channel.
      */
     public CompletableFuture<@Nullable Void> leave() {
+        close();
+        return transport.whenFlushed();
+    }
+
+    /** Closes the channel without waiting for the store. Idempotent. */
+    @Override
+    public void close() {
         stepper.close();
         channel.close();
-        return transport.whenFlushed();
     }
 
     private void onRefused(String reason, String remote) {
@@ -266,7 +272,8 @@ public final class Discovery {
     }
 
     private Contacts contacts() {
-        if (contacts == null) {
+        // The addresses change when a suspended transport resumes
+        if (contacts == null || !contacts.ownAddresses.equals(directTransport.addresses())) {
             contacts = new Contacts(key, mailboxAddress, directTransport, security);
         }
         return contacts;

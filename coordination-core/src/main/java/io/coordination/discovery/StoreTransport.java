@@ -145,8 +145,17 @@ final class StoreTransport implements Transport {
         events.add(new Event(() -> listener.opened(pipe), () -> {}));
     }
 
-    /**
-     * Closes the transport, but leaves the pipes open: each link closes its own pipe after sending its shutdown notice.
+    @Override
+    public void suspend() {
+        directTransport.suspend();
+    }
+
+    @Override
+    public void resume() {
+        directTransport.resume();
+    }
+
+    /** Closes the transport, but leaves the pipes open: each link closes its own pipe after sending its shutdown notice.
      */
     @Override
     public void close() {

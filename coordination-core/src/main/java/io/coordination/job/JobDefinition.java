@@ -10,9 +10,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the job and of its lock, whose settings are those of {@code coordination.locks}
  * @param retriesAfterCrash how many times a tick is retried if the instance crashes during the run; at most 100
- * @param catchUp how many missed ticks are caught up; at most 1,000
+ * @param catchUp how many missed ticks are caught up, at most 1,000; null to leave that to {@code coordination.jobs.run-missed-tick}
  */
-public record JobDefinition(String name, Trigger trigger, int retriesAfterCrash, int catchUp) {
+public record JobDefinition(
+        String name,
+        Trigger trigger,
+        int retriesAfterCrash,
+        @Nullable Integer catchUp) {
 
     /** When a job is due. */
     public sealed interface Trigger {}
@@ -37,22 +41,22 @@ public record JobDefinition(String name, Trigger trigger, int retriesAfterCrash,
 
     /** {@return a job with a cron expression in the time zone of the instance} */
     public static JobDefinition cron(String name, String expression) {
-        return new JobDefinition(name, new Cron(expression, null), 0, 0);
+        return new JobDefinition(name, new Cron(expression, null), 0, null);
     }
 
     /** {@return a job with a cron expression in the given time zone} */
     public static JobDefinition cron(String name, String expression, ZoneId zone) {
-        return new JobDefinition(name, new Cron(expression, zone), 0, 0);
+        return new JobDefinition(name, new Cron(expression, zone), 0, null);
     }
 
     /** {@return a job that runs once in each period} */
     public static JobDefinition fixedRate(String name, Duration period) {
-        return new JobDefinition(name, new FixedRate(period), 0, 0);
+        return new JobDefinition(name, new FixedRate(period), 0, null);
     }
 
     /** {@return a job that runs again when the delay has passed since the end of its last run} */
     public static JobDefinition fixedDelay(String name, Duration delay) {
-        return new JobDefinition(name, new FixedDelay(delay), 0, 0);
+        return new JobDefinition(name, new FixedDelay(delay), 0, null);
     }
 
     /** {@return a copy that retries a crashed run this many times} */

@@ -12,11 +12,17 @@ import java.time.Duration;
  * @param catchUp the number of most recent missed ticks to catch up on, from 0 to {@value #MAXIMUM_CATCH_UP}
  * @param waitsForLock whether a cron tick remains due while the job's lock is busy
  * @param firesWithoutStore whether the job is called at its ticks even while the store is unavailable
+ * @param runsMissedTick whether the latest cron tick runs late if no instance could run it on time. Unlike {@code catchUp}, this does not apply to ticks that pass during a run
  * @hidden
  */
 @Internal
 public record JobSettings(
-        Duration lease, int retriesAfterCrash, int catchUp, boolean waitsForLock, boolean firesWithoutStore) {
+        Duration lease,
+        int retriesAfterCrash,
+        int catchUp,
+        boolean waitsForLock,
+        boolean firesWithoutStore,
+        boolean runsMissedTick) {
 
     /** The maximum value of {@link #retriesAfterCrash}. */
     public static final int MAXIMUM_RETRIES = 100;
@@ -35,23 +41,32 @@ public record JobSettings(
 
     /** {@return settings without retries or catch-up} */
     public static JobSettings of(Duration lease) {
-        return new JobSettings(lease, 0, 0, false, false);
+        return new JobSettings(lease, 0, 0, false, false, false);
     }
 
     public JobSettings withRetriesAfterCrash(int value) {
-        return new JobSettings(lease, value, catchUp, waitsForLock, firesWithoutStore);
+        return new JobSettings(lease, value, catchUp, waitsForLock, firesWithoutStore, runsMissedTick);
     }
 
     public JobSettings withCatchUp(int value) {
-        return new JobSettings(lease, retriesAfterCrash, value, waitsForLock, firesWithoutStore);
+        return new JobSettings(lease, retriesAfterCrash, value, waitsForLock, firesWithoutStore, runsMissedTick);
     }
 
     public JobSettings withWaitsForLock(boolean value) {
-        return new JobSettings(lease, retriesAfterCrash, catchUp, value, firesWithoutStore);
+        return new JobSettings(lease, retriesAfterCrash, catchUp, value, firesWithoutStore, runsMissedTick);
     }
 
     public JobSettings withFiresWithoutStore(boolean value) {
-        return new JobSettings(lease, retriesAfterCrash, catchUp, waitsForLock, value);
+        return new JobSettings(lease, retriesAfterCrash, catchUp, waitsForLock, value, runsMissedTick);
+    }
+
+    public JobSettings withRunsMissedTick(boolean value) {
+        return new JobSettings(lease, retriesAfterCrash, catchUp, waitsForLock, firesWithoutStore, value);
+    }
+
+    /** Whether a cron tick stays due after its time. */
+    boolean runsLate() {
+        return catchUp > 0 || runsMissedTick;
     }
 
     private static void requireAtMost(String name, int value, int maximum) {

@@ -96,7 +96,7 @@ final class JobStateMachine {
     /** Adds a schedule. The settings apply if it is the only one. */
     Timetable.Entry add(JobSettings newSettings, Schedule schedule, long startsAt, Runnable dispatcher) {
         settings = timetable.isEmpty() ? newSettings : settings;
-        timetable.setCatchUp(settings.catchUp());
+        timetable.configure(settings);
         rowChoice.reconsider();
         return timetable.add(schedule, startsAt, dispatcher);
     }

@@ -41,6 +41,9 @@ final class JobWorker {
     /** All jobs are read at least this often, which also corrects the estimate of the store's clock. */
     private static final long REFRESH_INTERVAL_NANOS = Duration.ofMinutes(5).toNanos();
 
+    /** While no job is due for this long, the refresh waits as long, so that an idle database can suspend itself. */
+    private static final long IDLE_REFRESH_INTERVAL_NANOS = Duration.ofHours(1).toNanos();
+
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     /** A job in one round, with its claim count at the start of the round. */
@@ -307,7 +310,8 @@ final class JobWorker {
         jobs.values().removeIf(JobStateMachine::isRemoved);
         long next = activeJobs().mapToLong(JobStateMachine::nextStepAt).min().orElse(Alarm.NEVER);
         if (!isStopped && !jobs.isEmpty()) {
-            next = Math.min(next, nextRefreshAt);
+            boolean isIdle = next > now.nanos() + IDLE_REFRESH_INTERVAL_NANOS;
+            next = isIdle ? now.nanos() + IDLE_REFRESH_INTERVAL_NANOS : Math.min(next, nextRefreshAt);
         }
         return next == Alarm.NEVER ? next : next - now.nanos();
     }

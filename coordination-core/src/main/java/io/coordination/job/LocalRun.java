@@ -75,7 +75,7 @@ final class LocalRun {
         if (tick.attempt() > 1 || tick.cause() == JobTick.Cause.CATCH_UP) {
             return false;
         }
-        boolean mayBeLeftOver = settings.catchUp() > 0 && now.time().isBefore(state.staleLockUntil());
+        boolean mayBeLeftOver = settings.runsLate() && now.time().isBefore(state.staleLockUntil());
         return tick.cause() == JobTick.Cause.MANUAL
                 || (claim.schedule().startsWith(Claim.CRON) && !settings.waitsForLock() && !mayBeLeftOver);
     }

@@ -54,12 +54,14 @@ final class Timetable {
     private final Set<String> storedCursorIds = new HashSet<>();
 
     private int catchUp;
+    private boolean runsLate;
 
     /** Ticks up to this time were missed by this instance. */
     private Instant missedUntil = Instant.EPOCH;
 
-    void setCatchUp(int value) {
-        catchUp = value;
+    void configure(JobSettings settings) {
+        catchUp = settings.catchUp();
+        runsLate = settings.runsLate();
     }
 
     static String checksum(String text) {
@@ -123,7 +125,7 @@ final class Timetable {
                 ? missedUntil
                 : ClockReading.later(missedUntil, state.running().tick().time());
         return entries.stream()
-                .filter(entry -> catchUp == 0 && entry.schedule instanceof Cron)
+                .filter(entry -> !runsLate && entry.schedule instanceof Cron)
                 .map(entry ->
                         ticks(entry, state, now).firstAfter(ClockReading.later(after, now.timeAt(entry.startsAt))))
                 .reduce(Instant.MAX, ClockReading::earlier);
@@ -195,7 +197,10 @@ final class Timetable {
         boolean isMissed = last.isBefore(startTime) || !last.isAfter(missedUntil);
         if (catchUp == 0) {
             // A fixed-rate tick is never missed, because its period has not ended yet
-            return isMissed && entry.schedule instanceof Cron ? null : new JobTick(last, Cause.SCHEDULE, 1);
+            if (!isMissed || !(entry.schedule instanceof Cron)) {
+                return new JobTick(last, Cause.SCHEDULE, 1);
+            }
+            return runsLate ? new JobTick(last, Cause.CATCH_UP, 1) : null;
         }
         Instant oldest = latest.get(isMissed && latest.size() > catchUp ? 1 : 0);
         return new JobTick(oldest, isMissed || oldest.isBefore(last) ? Cause.CATCH_UP : Cause.SCHEDULE, 1);

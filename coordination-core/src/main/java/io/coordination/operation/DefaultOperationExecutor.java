@@ -51,7 +51,10 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
         Executor onDemandExecutor = Workers.onDemand("coordination-" + name);
         Executor callbacks = Callbacks.on(Objects.requireNonNullElse(builder.callbacks, onDemandExecutor));
         stepLock = new StepLock(
-                new OperationLifecycle(new OperationScheduler(builder.schedulingRules()), builder.stallThreshold),
+                new OperationLifecycle(
+                        new OperationScheduler(builder.schedulingRules()),
+                        builder.stallThreshold,
+                        builder.maxLockWaitsWithoutSlot()),
                 new ShutdownState(builder.shutDownTimeout),
                 builder.timeSource,
                 new ObserverQueue(builder.observers),
@@ -338,6 +341,14 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
     public Runnable attach(OperationCall<?> call) {
         OperationCall<?> previous = threads.enter(call);
         return () -> threads.enter(previous);
+    }
+
+    @Override
+    public void onLockAcquired(OperationCall<?> call) {
+        stepLock.runStep((now, effects) -> {
+            lifecycle.lockWaits.onLockAcquired(call);
+            return call;
+        });
     }
 
     @Override

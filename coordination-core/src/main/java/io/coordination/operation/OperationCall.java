@@ -45,6 +45,9 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         /** See {@link OperationContext#attach}. */
         Runnable attach(OperationCall<?> call);
 
+        /** See {@link LockWaits}. */
+        void onLockAcquired(OperationCall<?> call);
+
         /** See {@link InterceptedCall#beginCommit}. */
         boolean beginCommit(OperationCall<?> call);
 

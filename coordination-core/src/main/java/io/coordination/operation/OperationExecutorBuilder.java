@@ -16,6 +16,7 @@ public final class OperationExecutorBuilder {
 
     String name = "operations";
     private int concurrency = 1;
+    private boolean releaseSlotOnLockWait;
     private int queueCapacity = 1024;
     private int reservedForCritical = -1;
     WhenFull whenFull = WhenFull.REJECT;
@@ -56,6 +57,14 @@ public final class OperationExecutorBuilder {
      */
     public OperationExecutorBuilder concurrency(int value) {
         concurrency = requirePositive("concurrency", value);
+        return this;
+    }
+
+    /**
+     * Sets whether an operation gives its execution slot to another one when it has waited 100 ms for its lock. It continues as soon as it has the lock, even if all slots are in use. At most {@link #queueCapacity} operations wait in this way. Defaults to false.
+     */
+    public OperationExecutorBuilder releaseSlotOnLockWait(boolean value) {
+        releaseSlotOnLockWait = value;
         return this;
     }
 
@@ -189,6 +198,10 @@ public final class OperationExecutorBuilder {
     /** {@return a new executor} */
     public AtomicOperationExecutor build() {
         return new DefaultOperationExecutor(this);
+    }
+
+    int maxLockWaitsWithoutSlot() {
+        return releaseSlotOnLockWait ? queueCapacity : 0;
     }
 
     SchedulingRules schedulingRules() {

@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 final class OperationLifecycle {
 
     final OperationScheduler scheduler;
+    final LockWaits lockWaits;
     private final StallDetector stallDetector;
     private final SlotShortageDetector shortageDetector = new SlotShortageDetector();
     private final Set<OperationTask> runningOperations = new LinkedHashSet<>();
 
-    OperationLifecycle(OperationScheduler scheduler, Duration stallThreshold) {
+    OperationLifecycle(OperationScheduler scheduler, Duration stallThreshold, int maxLockWaitsWithoutSlot) {
         this.scheduler = scheduler;
+        this.lockWaits = new LockWaits(scheduler, maxLockWaitsWithoutSlot);
         this.stallDetector = new StallDetector(stallThreshold);
     }
 
@@ -71,15 +73,18 @@ final class OperationLifecycle {
                 dropped = scheduler.registry.dropped.poll()) {
             settle(dropped.task(), dropped.completion(), now, effects);
         }
+        lockWaits.freeSlots(now.nanos());
         for (OperationTask next = scheduler.grantNext(); next != null; next = scheduler.grantNext()) {
             begin(next, Alarm.NEVER, now, effects);
+            lockWaits.onStarted(next, now.nanos());
         }
         if (shortageDetector.shouldReport(scheduler.registry.queue.first(), now.nanos())) {
             effects.onSlotShortage();
         }
         stallDetector.recordQueueSize(scheduler.registry.queuedCount, now.nanos());
         if (scheduler.registry.unstartedCount() > 0) {
-            effects.wakeAt(Math.min(scheduler.registry.nextExpiry(), stallDetector.dueAt()));
+            effects.wakeAt(
+                    Math.min(lockWaits.nextDue(), Math.min(scheduler.registry.nextExpiry(), stallDetector.dueAt())));
         }
     }
 
@@ -107,6 +112,7 @@ final class OperationLifecycle {
             @Nullable Throwable thrown,
             Moment now,
             LifecycleEffects effects) {
+        lockWaits.onWaitEnded(task);
         if (thrown != null) {
             cancelNested(task, now, effects);
         }
@@ -167,7 +173,8 @@ final class OperationLifecycle {
 
     /** Performs the actions that are due for running operations. Returns the time of the next due action. */
     long tick(Moment now, LifecycleEffects effects) {
-        long next = scheduler.registry.nextExpiry();
+        lockWaits.freeSlots(now.nanos());
+        long next = Math.min(scheduler.registry.nextExpiry(), lockWaits.nextDue());
         for (OperationTask task : runningOperations()) {
             for (OperationRun.DueAction due : task.requireRun().tick(now.nanos())) {
                 switch (due) {
@@ -295,6 +302,7 @@ final class OperationLifecycle {
         }
         OperationRun run = task.requireRun();
         runningOperations.remove(task);
+        lockWaits.onWaitEnded(task);
         run.markCallerNotified();
         Completion completion = run.createCompletion(now.nanos());
         settle(task, completion, now, effects);

@@ -170,11 +170,15 @@ final class OperationScheduler {
             return null;
         }
         begin(next, next);
-        next.hasSlot = true;
-        next.hasCriticalSlot = next.priority == Priority.CRITICAL;
-        occupiedSlots++;
-        occupiedNonCriticalSlots += next.hasCriticalSlot ? 0 : 1;
+        occupySlot(next);
         return next;
+    }
+
+    void occupySlot(OperationTask task) {
+        task.hasSlot = true;
+        task.hasCriticalSlot = task.priority == Priority.CRITICAL;
+        occupiedSlots++;
+        occupiedNonCriticalSlots += task.hasCriticalSlot ? 0 : 1;
     }
 
     boolean hasSlotFor(OperationTask task) {

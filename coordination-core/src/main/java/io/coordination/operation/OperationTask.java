@@ -105,6 +105,9 @@ class OperationTask {
 
     boolean hasSlot;
     boolean hasCriticalSlot;
+
+    /** Whether {@link LockWaits} must be told when the operation has acquired its lock. */
+    volatile boolean mayLoseSlot;
     /** The keys that this operation holds, if it is a root operation. */
     List<String> keys = List.of();
     /** The other operations that run in this operation's execution slot and have a key, if this is a root operation. */

@@ -70,6 +70,9 @@ final class UserCodeInvocation {
             return run();
         }
         Lease bodyLease = call.lease.acquireForBody(loss -> call.owner.cancel(call, loss));
+        if (call.mayLoseSlot) {
+            call.owner.onLockAcquired(call);
+        }
         Object result = null;
         // If the lease is lost, closing its {@code LeaseFrame} throws LeaseLostException, or adds it to the body's
         // exception as suppressed.

@@ -43,7 +43,7 @@ public @interface SchedulerLock {
 
     /**
      * {@return how many missed ticks are caught up, with one run each; at most 1,000} The most recent ticks are used,
-     * so 1 means a single run after any outage.
+     * so 1 means a single run after any outage. Any value, including 0, overrides {@code coordination.jobs.run-missed-tick}.
      */
     int catchUp() default 0;
 

@@ -160,12 +160,17 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     }
 
     /**
-     * {@return the number of open operations without a live owner, by name} Empty if the tables are missing. Needs no
+     * {@return the number of open operations without a live owner, by name} Null if the tables are missing, or no process uses them. Needs no
      * journal, and blocks for a connection of the pool.
      */
-    public static Map<String, Long> findAbandoned(DataSource dataSource, JournalTable table) {
+    public static @Nullable Map<String, Long> findAbandoned(DataSource dataSource, JournalTable table) {
         JournalTables tables = new JournalTables(table, "", set -> set.in(dataSource, JournalTables.TIMEOUT));
-        return new JournalQueries(tables).countAbandoned();
+        JournalQueries queries = new JournalQueries(tables);
+        if (!tables.exist()) {
+            return null;
+        }
+        Map<String, Long> counts = queries.countAbandoned();
+        return counts.isEmpty() && !queries.hasOwners() ? null : counts;
     }
 
     @Override

@@ -17,7 +17,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -51,11 +54,8 @@ public final class PostgresWakeUps implements AutoCloseable {
     private final SharedWakeUps wakeUps;
     private final PostgresMailbox mailbox;
     private final NotificationStatus status;
-    private final NotificationProbe probe;
-    private final Thread listenerThread;
+    private final AtomicReference<@Nullable Listener> listener = new AtomicReference<>();
     private volatile @Nullable FallbackWakeUps linkFallback;
-    private volatile @Nullable Connection listenerConnection;
-    private volatile boolean isClosed;
 
     /**
      * Creates an instance that listens on a connection from the given data source, and holds that connection until
@@ -73,15 +73,33 @@ public final class PostgresWakeUps implements AutoCloseable {
      * @param timeout the maximum time to wait for a response from the database
      */
     public PostgresWakeUps(DataSource dataSource, DataSource listenerDataSource, ProcessId self, Duration timeout) {
+        this(Database.of(dataSource, timeout, Database.Explainer.NONE), listenerDataSource, self);
+        Object unused = listen();
+    }
+
+    /** Creates an instance that receives nothing until {@link #listen} is called. */
+    public static PostgresWakeUps idle(DataSource dataSource, ProcessId self, Duration timeout) {
+        PostgresWakeUps idle =
+                new PostgresWakeUps(Database.of(dataSource, timeout, Database.Explainer.NONE), dataSource, self);
+        idle.wakeUps.setReceiving(false);
+        return idle;
+    }
+
+    private PostgresWakeUps(Database database, DataSource listenerDataSource, ProcessId self) {
         this.listenerDatabase =
                 Database.of(listenerDataSource, Duration.ofMillis(POLL_TIMEOUT_MILLIS), Database.Explainer.NONE);
-        this.database = Database.of(dataSource, timeout, Database.Explainer.NONE);
+        this.database = database;
         this.wakeUps = SharedWakeUps.exposed(self, this::send);
         this.mailbox = new PostgresMailbox(database);
         this.status = new NotificationStatus(wakeUps::setReceiving);
-        this.probe = new NotificationProbe(database, mailbox.address(), this::dispatch);
-        this.listenerThread = Workers.newThread("coordination-wake-ups", this::listen);
-        listenerThread.start();
+    }
+
+    /** Starts listening on a new connection. The returned stage completes when that connection has been probed. */
+    public CompletionStage<?> listen() {
+        Listener started = new Listener();
+        stop(listener.getAndSet(started));
+        started.thread.start();
+        return started.probed;
     }
 
     /** {@return the wake-ups to pass to the store and the lock manager} */
@@ -113,18 +131,16 @@ public final class PostgresWakeUps implements AutoCloseable {
         linkFallback = fallback;
     }
 
+    /** Stops listening and closes the connection, until {@link #listen} is called. */
     @Override
     public void close() {
-        isClosed = true;
-        listenerThread.interrupt();
-        Connection currentConnection = listenerConnection;
-        if (currentConnection != null) {
-            try {
-                // An interrupt does not unblock a socket read
-                currentConnection.abort(Runnable::run);
-            } catch (SQLException e) {
-                log.debug("The listener connection is already closed", e);
-            }
+        stop(listener.getAndSet(null));
+        wakeUps.setReceiving(false);
+    }
+
+    private static void stop(@Nullable Listener previous) {
+        if (previous != null) {
+            previous.stop();
         }
     }
 
@@ -144,67 +160,6 @@ public final class PostgresWakeUps implements AutoCloseable {
         }
     }
 
-    private void listen() {
-        boolean hasWarned = false;
-        while (!isClosed) {
-            try (Connection connection = listenerDatabase.openConnection();
-                    Statement statement = connection.createStatement()) {
-                listenerConnection = connection;
-                if (!connection.isWrapperFor(PGConnection.class)) {
-                    status.markUnavailable("the connections do not come from the PostgreSQL driver");
-                    return;
-                }
-
-                if (probe.listenAndProbe(connection)) {
-                    statement.execute("listen " + PostgresMailbox.channelName(mailbox.address()));
-                    statement.execute("listen " + CHANNEL);
-                    status.markAvailable();
-                } else {
-                    status.markUnavailable(
-                            "a test notification was lost, as happens behind PgBouncer in transaction mode");
-                }
-                hasWarned = false;
-                receive(connection);
-                statement.execute("unlisten *");
-            } catch (SQLException e) {
-                if (!hasWarned && !isClosed) {
-                    log.warn(
-                            "Database notifications are currently unavailable."
-                                    + " Waiters may notice a free lock up to a second late: {}",
-                            e.toString());
-                    hasWarned = true;
-                }
-                status.onFailure(e);
-                LockSupport.parkNanos(RETRY_DELAY_NANOS);
-            } finally {
-                listenerConnection = null;
-            }
-        }
-    }
-
-    /** Receives notifications until the connection should be replaced and probed again. */
-    private void receive(Connection connection) throws SQLException {
-        PGConnection pgConnection = connection.unwrap(PGConnection.class);
-        while (!isClosed) {
-            PGNotification[] notifications = pgConnection.getNotifications(POLL_TIMEOUT_MILLIS);
-            if (notifications == null || notifications.length == 0) {
-                if (!connection.isValid(POLL_TIMEOUT_MILLIS / 1_000)) {
-                    throw new SQLException("The connection was lost.");
-                }
-                if (mailbox.hasSent.getAndSet(false) && probe.probeAgain(connection)) {
-                    return;
-                }
-                continue;
-            }
-            for (PGNotification notification : notifications) {
-                if (probe.isLate(notification)) {
-                    return;
-                }
-                dispatch(notification);
-            }
-        }
-    }
-
     private void dispatch(PGNotification notification) {
         try {
             if (notification.getName().equals(CHANNEL)) {
@@ -214,6 +169,100 @@ public final class PostgresWakeUps implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             log.debug("Dropping a notification that is not a valid wake-up", e);
+        }
+    }
+
+    /** Listens on one thread until it is stopped, and replaces a connection that has failed. */
+    private final class Listener {
+
+        final Thread thread = Workers.newThread("coordination-wake-ups", this::run);
+        final CompletableFuture<Boolean> probed = new CompletableFuture<>();
+
+        private final NotificationProbe probe =
+                new NotificationProbe(database, mailbox.address(), PostgresWakeUps.this::dispatch);
+        private volatile @Nullable Connection listenerConnection;
+        private volatile boolean isStopped;
+
+        void stop() {
+            isStopped = true;
+            thread.interrupt();
+            Connection currentConnection = listenerConnection;
+            if (currentConnection != null) {
+                try {
+                    // An interrupt does not unblock a socket read
+                    currentConnection.abort(Runnable::run);
+                } catch (SQLException e) {
+                    log.debug("The listener connection is already closed", e);
+                }
+            }
+        }
+
+        private void run() {
+            boolean hasWarned = false;
+            while (!isStopped) {
+                try (Connection connection = listenerDatabase.openConnection();
+                        Statement statement = connection.createStatement()) {
+                    listenerConnection = connection;
+                    if (!connection.isWrapperFor(PGConnection.class)) {
+                        status.markUnavailable("the connections do not come from the PostgreSQL driver");
+                        return;
+                    }
+
+                    boolean isDelivering = probe.listenAndProbe(connection);
+                    if (isStopped) {
+                        return;
+                    }
+                    if (isDelivering) {
+                        statement.execute("listen " + PostgresMailbox.channelName(mailbox.address()));
+                        statement.execute("listen " + CHANNEL);
+                        status.markAvailable();
+                    } else {
+                        status.markUnavailable(
+                                "a test notification was lost, as happens behind PgBouncer in transaction mode");
+                    }
+                    hasWarned = false;
+                    probed.complete(true);
+                    receive(connection);
+                    statement.execute("unlisten *");
+                } catch (SQLException e) {
+                    if (!hasWarned && !isStopped) {
+                        log.warn(
+                                "Database notifications are currently unavailable."
+                                        + " Waiters may notice a free lock up to a second late: {}",
+                                e.toString());
+                        hasWarned = true;
+                    }
+                    if (!isStopped) {
+                        status.onFailure(e);
+                    }
+                    LockSupport.parkNanos(RETRY_DELAY_NANOS);
+                } finally {
+                    listenerConnection = null;
+                }
+            }
+        }
+
+        /** Receives notifications until the connection should be replaced and probed again. */
+        private void receive(Connection connection) throws SQLException {
+            PGConnection pgConnection = connection.unwrap(PGConnection.class);
+            while (!isStopped) {
+                PGNotification[] notifications = pgConnection.getNotifications(POLL_TIMEOUT_MILLIS);
+                if (notifications == null || notifications.length == 0) {
+                    if (!connection.isValid(POLL_TIMEOUT_MILLIS / 1_000)) {
+                        throw new SQLException("The connection was lost.");
+                    }
+                    if (mailbox.hasSent.getAndSet(false) && probe.probeAgain(connection)) {
+                        return;
+                    }
+                    continue;
+                }
+                for (PGNotification notification : notifications) {
+                    if (probe.isLate(notification)) {
+                        return;
+                    }
+                    dispatch(notification);
+                }
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.coordination.redis;
 import io.coordination.Internal;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.Lifecycle;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.RedisClusterConnection;
 import org.springframework.data.redis.connection.RedisConnection;
@@ -71,6 +72,15 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
      */
     public void keepAvailable() {
         followed.allowRestart();
+    }
+
+    /** Closes the separate pool, if there is one, until {@link #startPool} is called. */
+    public void stopPool() {
+        followed.findPool().ifPresent(Lifecycle::stop);
+    }
+
+    public void startPool() {
+        followed.findPool().ifPresent(Lifecycle::start);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.coordination.redis;
 
 import io.coordination.runtime.Workers;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
@@ -9,6 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.Lifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /** The application's connection factory, which may lead to another Redis from some point on. Thread-safe. */
@@ -46,6 +48,10 @@ final class FollowedFactory implements AutoCloseable {
 
     void onSwitch(Runnable listener) {
         onSwitch = listener;
+    }
+
+    Optional<Lifecycle> findPool() {
+        return route.copy() instanceof Lifecycle pool ? Optional.of(pool) : Optional.empty();
     }
 
     void allowRestart() {

@@ -13,8 +13,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Transports packets over Redis channels, with one channel for each instance. The mailbox listens while the application
- * is running.
+ * Transports packets over Redis channels, with one channel for each instance. The mailbox listens from its first use on, while the application is running.
  *
  * @hidden
  */
@@ -27,7 +26,10 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     private final DedicatedRedisConnections redis;
     private final String prefix;
     private volatile Consumer<String> receiver = text -> {};
-    private volatile @Nullable RedisSubscription subscription;
+    // Guarded by this object
+    private @Nullable RedisSubscription subscription;
+    private boolean isUsed;
+    private boolean isRunning;
 
     /** Creates a mailbox that uses the same prefix as the store. */
     public RedisMailbox(RedisConnectionFactory connections, String prefix) {
@@ -43,11 +45,23 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     @Override
     public void open(Consumer<String> packetReceiver) {
         receiver = packetReceiver;
+        use();
+    }
+
+    /** Returns the subscription, or null while the mailbox is stopped. */
+    private @Nullable RedisSubscription use() {
+        synchronized (this) {
+            isUsed = true;
+            if (isRunning && subscription == null) {
+                subscription = subscribe();
+            }
+            return subscription;
+        }
     }
 
     @Override
     public void send(List<Packet> packets) {
-        RedisSubscription current = subscription;
+        RedisSubscription current = use();
         if (current == null) {
             throw new IllegalStateException("The application has been stopped.");
         }
@@ -65,7 +79,16 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
 
     @Override
     public void start() {
-        subscription = new RedisSubscription(
+        synchronized (this) {
+            isRunning = true;
+            if (isUsed) {
+                use();
+            }
+        }
+    }
+
+    private RedisSubscription subscribe() {
+        return new RedisSubscription(
                         redis,
                         prefix + address,
                         text -> receiver.accept(text),
@@ -78,8 +101,12 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
 
     @Override
     public void stop() {
-        RedisSubscription current = subscription;
-        subscription = null;
+        RedisSubscription current;
+        synchronized (this) {
+            isRunning = false;
+            current = subscription;
+            subscription = null;
+        }
         if (current != null) {
             current.stop();
             current.firstAttempt.complete(null);
@@ -88,7 +115,9 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
 
     @Override
     public boolean isRunning() {
-        return subscription != null;
+        synchronized (this) {
+            return isRunning;
+        }
     }
 
     /** Starts right after the connection factory. */

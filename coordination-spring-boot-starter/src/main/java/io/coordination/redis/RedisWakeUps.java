@@ -6,6 +6,8 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.WakeUps;
 import io.coordination.runtime.SanitizingLogger;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +29,10 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     private final SharedWakeUps wakeUps;
     private final DedicatedRedisConnections redis;
     private final String channel;
-    private volatile @Nullable RedisSubscription subscription;
+    // Guarded by this object
+    private @Nullable RedisSubscription subscription;
+    private boolean isWanted;
+    private boolean isRunning = true;
 
     /**
      * Creates an instance and starts listening.
@@ -36,10 +41,19 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
      * @param self the id of this process
      */
     public RedisWakeUps(RedisConnectionFactory connections, String prefix, ProcessId self) {
+        this(self, connections, prefix);
+        Object unused = listen();
+    }
+
+    private RedisWakeUps(ProcessId self, RedisConnectionFactory connections, String prefix) {
         this.wakeUps = new SharedWakeUps(self, text -> {});
         this.redis = DedicatedRedisConnections.of(connections);
         this.channel = RedisLeaseStore.wakeUpChannel(prefix);
-        start();
+    }
+
+    /** Creates an instance that receives nothing until {@link #listen} is called. */
+    public static RedisWakeUps idle(RedisConnectionFactory connections, String prefix, ProcessId self) {
+        return new RedisWakeUps(self, connections, prefix);
     }
 
     /** {@return the wake-ups to pass to the lock manager} */
@@ -57,33 +71,61 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
         return wakeUps.subscribe(listener);
     }
 
+    /** Listens while this bean is running. The returned stage completes after the first attempt to subscribe. */
+    public CompletionStage<?> listen() {
+        return update(() -> isWanted = true);
+    }
+
+    public void stopListening() {
+        Object unused = update(() -> isWanted = false);
+    }
+
     @Override
     public void start() {
-        if (subscription == null) {
-            subscription = new RedisSubscription(
-                            redis,
-                            channel,
-                            wakeUps::received,
-                            failure -> log.warn(
-                                    "Wake-ups from Redis are currently unavailable."
-                                            + " Waiters may notice a free lock up to a second late: {}",
-                                    failure))
-                    .start("coordination-wake-ups");
-        }
+        Object unused = update(() -> isRunning = true);
     }
 
     @Override
     public void stop() {
-        RedisSubscription current = subscription;
-        subscription = null;
-        if (current != null) {
-            current.stop();
-        }
+        Object unused = update(() -> isRunning = false);
     }
 
     @Override
     public boolean isRunning() {
-        return subscription != null;
+        synchronized (this) {
+            return isRunning;
+        }
+    }
+
+    private CompletionStage<?> update(Runnable change) {
+        RedisSubscription ended;
+        synchronized (this) {
+            change.run();
+            if (isWanted && isRunning) {
+                if (subscription == null) {
+                    subscription = subscribe();
+                }
+                return subscription.firstAttempt;
+            }
+            ended = subscription;
+            subscription = null;
+        }
+        if (ended != null) {
+            ended.stop();
+        }
+        return CompletableFuture.completedFuture(true);
+    }
+
+    private RedisSubscription subscribe() {
+        return new RedisSubscription(
+                        redis,
+                        channel,
+                        wakeUps::received,
+                        failure -> log.warn(
+                                "Wake-ups from Redis are currently unavailable."
+                                        + " Waiters may notice a free lock up to a second late: {}",
+                                failure))
+                .start("coordination-wake-ups");
     }
 
     @Override

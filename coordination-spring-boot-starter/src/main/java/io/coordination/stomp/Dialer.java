@@ -90,6 +90,10 @@ final class Dialer {
         }
     }
 
+    void closeOpenPipes() {
+        pipes.closeOpenPipes();
+    }
+
     void close() {
         pipes.close();
     }

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,7 @@ public final class DirectLinks implements DirectTransport {
 
     private final @Nullable StompTransport transport;
     private final @Nullable String advertised;
-    private final MachineAddresses machineAddresses = MachineAddresses.detect();
+    private volatile MachineAddresses machineAddresses = MachineAddresses.detect();
     private volatile List<URI> addresses = List.of();
 
     /**
@@ -54,11 +55,30 @@ public final class DirectLinks implements DirectTransport {
 
     @Override
     public void listen(Acceptor acceptor) {
+        openPort(open -> open.listen(acceptor));
+    }
+
+    @Override
+    public void suspend() {
+        addresses = List.of();
+        if (transport != null) {
+            transport.suspend();
+        }
+    }
+
+    /** A process that is restored from a checkpoint may run on another machine. */
+    @Override
+    public void resume() {
+        machineAddresses = MachineAddresses.detect();
+        openPort(StompTransport::resume);
+    }
+
+    private void openPort(Consumer<StompTransport> opener) {
         if (transport == null) {
             return;
         }
         try {
-            transport.listen(acceptor);
+            opener.accept(transport);
         } catch (LinkException bindFailure) {
             log.warn("{} This instance dials the others, or reaches them through the store.", bindFailure.getMessage());
             return;

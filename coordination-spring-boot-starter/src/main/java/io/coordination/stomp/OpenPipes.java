@@ -42,9 +42,14 @@ final class OpenPipes {
         pipe.open(initialBytes);
     }
 
-    /** Closes all pipes, waits briefly for the remote ends to confirm, and then aborts the remaining pipes. */
+    /** Like {@link #closeOpenPipes}, and also closes each pipe that opens later. */
     void close() {
         closed = true;
+        closeOpenPipes();
+    }
+
+    /** Closes all pipes, waits briefly for the remote ends to confirm, and then aborts the remaining pipes. */
+    void closeOpenPipes() {
         List<StompPipe> open = List.copyOf(pipes);
         // A link closes its own pipe after its farewell, which may still be queued behind a write in progress
         if (!awaitClosed(open, FAREWELL_MILLIS)) {

@@ -1,5 +1,6 @@
 package io.coordination.stomp;
 
+import io.coordination.Internal;
 import io.coordination.channel.Cause;
 import io.coordination.channel.LinkException;
 import io.coordination.channel.Pipe;
@@ -67,6 +68,7 @@ public final class StompTransport implements Transport {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile @Nullable Tls tls;
     private volatile @Nullable Hub hub;
+    private volatile @Nullable Acceptor lastAcceptor;
 
     /**
      * Creates a transport that is not yet listening or connected.
@@ -107,6 +109,7 @@ public final class StompTransport implements Transport {
         if (hub != null || closed.get()) {
             throw new IllegalStateException("The transport is already listening or is closed.");
         }
+        lastAcceptor = acceptor;
         hub = new Hub(
                 new InetSocketAddress(settings.address(), settings.port()),
                 () -> tls,
@@ -119,6 +122,28 @@ public final class StompTransport implements Transport {
     @Override
     public void dial(URI address, Pipe.Listener listener) {
         dialer.dial(address, listener);
+    }
+
+    /** @hidden */
+    @Internal
+    @Override
+    public void suspend() {
+        Hub currentHub = hub;
+        hub = null;
+        if (currentHub != null) {
+            currentHub.close();
+        }
+        dialer.closeOpenPipes();
+    }
+
+    /** @hidden */
+    @Internal
+    @Override
+    public void resume() {
+        Acceptor acceptor = lastAcceptor;
+        if (acceptor != null && hub == null) {
+            listen(acceptor);
+        }
     }
 
     @Override

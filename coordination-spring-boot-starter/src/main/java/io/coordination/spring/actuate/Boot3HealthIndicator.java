@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,8 +46,13 @@ public final class Boot3HealthIndicator implements InvocationHandler {
 
     /** {@return an instance of {@link #type()}} */
     public static Object of(Diagnosis diagnosis) {
+        return of(() -> diagnosis);
+    }
+
+    /** {@return an instance of {@link #type()} that gets a new diagnosis for each check} */
+    public static Object of(Supplier<Diagnosis> diagnoses) {
         Class<?> type = type();
-        HealthCheck check = new HealthCheck(diagnosis);
+        HealthCheck check = new HealthCheck(diagnoses);
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Boot3HealthIndicator(check));
     }
 

@@ -1,5 +1,6 @@
 package io.coordination.spring.actuate;
 
+import io.coordination.Internal;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockStatus;
@@ -10,6 +11,7 @@ import io.coordination.spring.actuate.CoordinationReport.Totals;
 import io.coordination.spring.actuate.CoordinationReport.WaitingRow;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -30,14 +32,24 @@ public final class CoordinationEndpoint {
     private final CoordinationNode node;
     private final DistributedLockManager locks;
     private final LockHistory history;
-    private final @Nullable PeerStatus peers;
-    private final @Nullable OperationsView operations;
-    private final @Nullable MessagesView messages;
-    private final @Nullable InstanceCoordinator coordinator;
-    private final @Nullable StatesView states;
-    private final @Nullable DurableView durable;
-    private final @Nullable JournalView journal;
-    private final @Nullable JobsView jobs;
+    private final String defaults;
+    private final Supplier<Sections> sections;
+
+    /**
+     * The optional parts of the report.
+     *
+     * @hidden
+     */
+    @Internal
+    public record Sections(
+            @Nullable PeerStatus peers,
+            @Nullable OperationsView operations,
+            @Nullable MessagesView messages,
+            @Nullable InstanceCoordinator coordinator,
+            @Nullable StatesView states,
+            @Nullable DurableView durable,
+            @Nullable JournalView journal,
+            @Nullable JobsView jobs) {}
 
     /** Creates an endpoint that does not report durable listeners, durable operations or jobs. */
     public CoordinationEndpoint(
@@ -64,17 +76,31 @@ public final class CoordinationEndpoint {
             @Nullable DurableView durable,
             @Nullable JournalView journal,
             @Nullable JobsView jobs) {
+        this(
+                node,
+                locks,
+                history,
+                "v1",
+                () -> new Sections(peers, operations, messages, coordinator, states, durable, journal, jobs));
+    }
+
+    /**
+     * Creates an endpoint whose sections appear when their features are first used.
+     *
+     * @hidden
+     */
+    @Internal
+    public CoordinationEndpoint(
+            CoordinationNode node,
+            DistributedLockManager locks,
+            LockHistory history,
+            String defaults,
+            Supplier<Sections> sections) {
         this.node = node;
         this.locks = locks;
         this.history = history;
-        this.peers = peers;
-        this.operations = operations;
-        this.messages = messages;
-        this.coordinator = coordinator;
-        this.states = states;
-        this.durable = durable;
-        this.journal = journal;
-        this.jobs = jobs;
+        this.defaults = defaults;
+        this.sections = sections;
     }
 
     /**
@@ -91,6 +117,7 @@ public final class CoordinationEndpoint {
         int maxRows = validateLimit(limit);
         List<LockStatus> statuses = locks.locks();
         LockTotals totals = LockTotals.of(statuses);
+        Sections used = sections.get();
         return new CoordinationReport(
                 node.id(),
                 node.scope(),
@@ -99,16 +126,17 @@ public final class CoordinationEndpoint {
                 held(filterByName(name, statuses), maxRows),
                 waiting(filterByName(name, statuses), maxRows),
                 ended(name, maxRows),
-                peers == null ? null : peers.report(),
-                operations == null ? null : operations.report(name, maxRows),
-                messages == null ? null : messages.report(name, maxRows),
-                coordinator == null ? null : elections(coordinator, name, maxRows),
-                states == null ? null : states.states(name, maxRows),
-                states == null ? null : states.connections(name, maxRows),
+                used.peers == null ? null : used.peers.report(),
+                used.operations == null ? null : used.operations.report(name, maxRows),
+                used.messages == null ? null : used.messages.report(name, maxRows),
+                used.coordinator == null ? null : elections(used.coordinator, name, maxRows),
+                used.states == null ? null : used.states.states(name, maxRows),
+                used.states == null ? null : used.states.connections(name, maxRows),
                 permits(name, maxRows),
-                durable == null ? null : durable.report(name, maxRows),
-                journal == null ? null : journal.report(name, maxRows),
-                jobs == null ? null : jobs.report(name, maxRows));
+                used.durable == null ? null : used.durable.report(name, maxRows),
+                used.journal == null ? null : used.journal.report(name, maxRows),
+                used.jobs == null ? null : used.jobs.report(name, maxRows),
+                defaults);
     }
 
     /** Validates the {@code limit} parameter of a request and returns the maximum number of rows. */

@@ -5,6 +5,7 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.ThreadedLeaseStore;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -35,8 +36,14 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
     /** @hidden */
     @Internal
     public CoordinationHealthIndicator(Diagnosis diagnosis) {
+        this(() -> diagnosis);
+    }
+
+    /** @hidden */
+    @Internal
+    public CoordinationHealthIndicator(Supplier<Diagnosis> diagnoses) {
         super(HealthCheck.FAILURE_MESSAGE);
-        this.check = new HealthCheck(diagnosis);
+        this.check = new HealthCheck(diagnoses);
     }
 
     @Override

@@ -1,12 +1,16 @@
 package io.coordination.spring.actuate;
 
 import io.coordination.Internal;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.channel.Channel;
 import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.ThreadedLeaseStore;
+import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerState;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.spring.permits.PermitLimits;
 import java.time.Duration;
 import java.util.List;
@@ -87,16 +91,21 @@ public record Diagnosis(
 
     /** {@return a diagnosis of the components that are present in the application} */
     public static Diagnosis of(BeanFactory beans, Duration leaderTimeout) {
+        return of(beans, UsedBeans.all(beans), leaderTimeout);
+    }
+
+    /** {@return a diagnosis of the components that are in use now} */
+    public static Diagnosis of(BeanFactory beans, UsedBeans used, Duration leaderTimeout) {
         return new Diagnosis(
                 beans.getBean(CoordinationNode.class),
                 beans.getBean(DistributedLockManager.class),
-                beans.getBeanProvider(ThreadedLeaseStore.class).getIfUnique(),
-                beans.getBeanProvider(PeerStatus.class).getIfAvailable(),
-                beans.getBeanProvider(OperationsView.class).getIfAvailable(),
-                beans.getBeanProvider(MessagesView.class).getIfAvailable(),
-                beans.getBeanProvider(InstanceCoordinator.class).getIfUnique(),
-                beans.getBeanProvider(PermitLimits.class).getIfUnique(),
-                beans.getBeanProvider(FenceWaits.class).getIfUnique(),
+                used.find(ThreadedLeaseStore.class),
+                used.find(PeerStatus.class, Channel.class),
+                used.find(OperationsView.class, AtomicOperationExecutor.class),
+                used.find(MessagesView.class, CrossInstanceSynchronizer.class),
+                used.find(InstanceCoordinator.class),
+                used.find(PermitLimits.class),
+                used.find(FenceWaits.class),
                 leaderTimeout,
                 List::of);
     }

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +34,14 @@ final class HealthCheck {
     /** @param status the code of a Spring Boot health status */
     record Result(String status, Map<String, Object> details) {}
 
-    private final Diagnosis diagnosis;
+    private final Supplier<Diagnosis> diagnoses;
 
-    HealthCheck(Diagnosis diagnosis) {
-        this.diagnosis = diagnosis;
+    HealthCheck(Supplier<Diagnosis> diagnoses) {
+        this.diagnoses = diagnoses;
     }
 
     Result run() {
+        Diagnosis diagnosis = diagnoses.get();
         LockTotals totals = LockTotals.of(diagnosis.locks().locks());
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("node", diagnosis.node().id());
@@ -54,7 +56,7 @@ final class HealthCheck {
         List<Finding> findings = diagnosis.findings(totals);
         problems.addAll(describe(findings));
         problems.addAll(describe(diagnosis.workProblems().get()));
-        addStoreProblem(diagnosis.store(), details);
+        addStoreProblem(diagnosis, details);
         addOperations(diagnosis.operations(), details, problems);
         addMessages(diagnosis.messages(), details);
         addLeaders(diagnosis.coordinator(), details);
@@ -91,7 +93,8 @@ final class HealthCheck {
         }
     }
 
-    private void addStoreProblem(@Nullable ThreadedLeaseStore store, Map<String, Object> details) {
+    private static void addStoreProblem(Diagnosis diagnosis, Map<String, Object> details) {
+        ThreadedLeaseStore store = diagnosis.store();
         Throwable problem = store == null ? null : store.problem();
         if (problem != null) {
             details.put("storeProblem", problem.toString());

@@ -1,5 +1,6 @@
 package io.coordination.spring.actuate;
 
+import io.coordination.Internal;
 import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.state.AtomicStateManager;
 import java.util.List;
@@ -10,12 +11,26 @@ import org.jspecify.annotations.Nullable;
 public final class StatesView {
 
     private final Supplier<List<AtomicStateManager<?, ?>>> managers;
-    private final @Nullable ConnectionStateSynchronizer connections;
+    private Supplier<@Nullable ConnectionStateSynchronizer> connections;
 
     public StatesView(
             Supplier<List<AtomicStateManager<?, ?>>> managers, @Nullable ConnectionStateSynchronizer connections) {
         this.managers = managers;
-        this.connections = connections;
+        this.connections = () -> connections;
+    }
+
+    /**
+     * {@return a view that looks up the connections for each report}
+     *
+     * @hidden
+     */
+    @Internal
+    public static StatesView of(
+            Supplier<List<AtomicStateManager<?, ?>>> managers,
+            Supplier<@Nullable ConnectionStateSynchronizer> connections) {
+        StatesView view = new StatesView(managers, null);
+        view.connections = connections;
+        return view;
     }
 
     /** @param name the name of a state manager or of its definition; null for all */
@@ -30,9 +45,10 @@ public final class StatesView {
     }
 
     List<ConnectionRow> connections(@Nullable String name, int maxRows) {
-        return connections == null
+        ConnectionStateSynchronizer current = connections.get();
+        return current == null
                 ? List.of()
-                : connections.connections().stream()
+                : current.connections().stream()
                         .filter(connection -> name == null || connection.name().equals(name))
                         .limit(maxRows)
                         .map(ConnectionRow::of)

@@ -62,7 +62,8 @@ public final class ShedLockJobs implements JobFinder {
         provider.enableTickClaims(calls);
         return new Job(
                 name,
-                JobSettings.of(locks.get().optionsFor(Resource.named(name)).lease()),
+                JobSettings.of(locks.get().optionsFor(Resource.named(name)).lease())
+                        .withRunsMissedTick(true),
                 true);
     }
 

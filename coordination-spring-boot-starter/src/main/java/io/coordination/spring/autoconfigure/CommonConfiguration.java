@@ -3,14 +3,21 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.autoconfigure.internal.instance.LinkUsers;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.instance.NodeIdClaim;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ShutdownAwaiter;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
+import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
+import io.coordination.spring.autoconfigure.internal.startup.LazyStarterBeans;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.time.TimeSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationEventPublisher;
@@ -36,8 +43,30 @@ final class CommonConfiguration {
             CoordinationProperties properties,
             TimeSource time,
             Environment environment,
-            ObjectProvider<NodeIdClaim> claims) {
-        return LocalInstance.create(properties, environment, time, claims::getIfAvailable);
+            ObjectProvider<NodeIdClaim> claims,
+            StartGate links) {
+        return LocalInstance.create(properties, environment, time, claims::getIfAvailable, links);
+    }
+
+    @Bean
+    @ConditionalOnSetting(name = "coordination.on-demand")
+    static LazyStarterBeans coordinationLazyBeans() {
+        return new LazyStarterBeans();
+    }
+
+    @Bean
+    @ConditionalOnSetting(name = "coordination.on-demand")
+    static UsedBeans coordinationUsedBeans(ConfigurableListableBeanFactory beans) {
+        return UsedBeans.onDemand(beans);
+    }
+
+    @Bean
+    StartGate coordinationLinkGate(CoordinationProperties properties, ListableBeanFactory beans) {
+        StartGate gate = new StartGate();
+        if (!properties.onDemand() || LinkUsers.exist(properties, beans)) {
+            gate.open();
+        }
+        return gate;
     }
 
     @Bean

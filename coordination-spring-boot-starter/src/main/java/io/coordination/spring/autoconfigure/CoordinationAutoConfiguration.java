@@ -1,6 +1,5 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
@@ -26,7 +25,11 @@ import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifec
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ShutdownAwaiter;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
+import io.coordination.spring.autoconfigure.internal.startup.ConfigurationAdvice;
 import io.coordination.spring.autoconfigure.internal.startup.CoordinationFailureAnalyzer;
+import io.coordination.spring.autoconfigure.internal.startup.SpringVersions;
+import io.coordination.spring.autoconfigure.internal.store.DurableOperationsGuard;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.method.LockSettings;
 import io.coordination.store.StoreProvider;
@@ -38,9 +41,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -53,6 +58,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.support.CompositeTaskDecorator;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for the lease store and the lock manager. */
@@ -108,15 +114,23 @@ public final class CoordinationAutoConfiguration {
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
     LocalLeaseStore coordinationLeaseStore(CoordinationProperties properties, TimeSource time) {
         Store configuredStore = properties.effectiveStore();
+        if (properties.store() == Store.AUTO) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "coordination.store",
+                    "auto",
+                    "The application has neither a DataSource nor a RedisConnectionFactory for its locks. Add spring-boot-starter-jdbc or spring-boot-starter-data-redis. If there is only one instance, as in a test, set coordination.store=local."
+                            + mixedVersions());
+        }
         if (configuredStore == Store.JDBC || configuredStore == Store.REDIS) {
             throw new InvalidConfigurationPropertyValueException(
                     "coordination.store",
                     configuredStore,
-                    configuredStore == Store.JDBC
-                            ? "There is no DataSource. Add spring-boot-starter-jdbc and the driver, and set spring.datasource.url;"
-                                    + " in a test without a database set coordination.store=local. With R2DBC, add"
-                                    + " spring-boot-starter-jdbc and the JDBC driver, and set spring.r2dbc.url."
-                            : "There is no RedisConnectionFactory. Add spring-boot-starter-data-redis, and set spring.data.redis.host.");
+                    (configuredStore == Store.JDBC
+                                    ? "There is no DataSource. Add spring-boot-starter-jdbc and the driver, and set spring.datasource.url;"
+                                            + " in a test without a database set coordination.store=local. With R2DBC, add"
+                                            + " spring-boot-starter-jdbc and the JDBC driver, and set spring.r2dbc.url."
+                                    : "There is no RedisConnectionFactory. Add spring-boot-starter-data-redis, and set spring.data.redis.host.")
+                            + mixedVersions());
         }
         if (properties.store() == null) {
             log.warn("Coordination is limited to this JVM: other instances of the application do not see its"
@@ -125,6 +139,18 @@ public final class CoordinationAutoConfiguration {
                     + " suppress this warning.");
         }
         return new LocalLeaseStore(time);
+    }
+
+    /** Spring Boot creates no DataSource or connection factory if its jars do not belong together. */
+    private static String mixedVersions() {
+        return SpringVersions.findMix(ClassUtils.getDefaultClassLoader())
+                .map(mix -> " " + mix)
+                .orElse("");
+    }
+
+    @Bean
+    SmartInitializingSingleton coordinationConfigurationAdvice(Environment environment) {
+        return new ConfigurationAdvice(environment);
     }
 
     @Bean
@@ -159,7 +185,7 @@ public final class CoordinationAutoConfiguration {
             ObjectProvider<LockedWorkListener> workListeners,
             ObjectProvider<FencingListener> fencing,
             ObjectProvider<WaitTracer> waitTracer,
-            ObjectProvider<DurableOperations> journal,
+            BeanFactory beans,
             ObjectProvider<TaskDecorator> decorators,
             Environment environment) {
         if (!node.store().equals("local")) {
@@ -188,7 +214,7 @@ public final class CoordinationAutoConfiguration {
         }
         fencing.ifUnique(builder::fencing);
         waitTracer.ifUnique(builder::waitTracer);
-        journal.ifUnique(operations -> builder.guard(operations.leaseGuard()));
+        builder.guard(new DurableOperationsGuard(UsedBeans.of(beans)));
         observers.orderedStream().forEach(builder::observer);
         workListeners.orderedStream().forEach(builder::workListener);
         return builder.build();

@@ -15,6 +15,7 @@ import io.coordination.spring.autoconfigure.internal.instance.NodeIdClaim;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ShutdownAwaiter;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
 import io.coordination.stomp.DirectLinks;
 import io.coordination.stomp.StompTransport;
@@ -93,8 +94,11 @@ public final class CoordinationDiscoveryAutoConfiguration {
         return discovery;
     }
 
+    /** Any use of this bean opens the links. */
     @Bean(destroyMethod = "close")
-    PeerChannel coordinationChannel(Discovery discovery, ApplicationEvents events, StoreDiscovery store) {
+    PeerChannel coordinationChannel(
+            Discovery discovery, ApplicationEvents events, StoreDiscovery store, StartGate links) {
+        links.open();
         store.useLinks(discovery.channel());
         discovery.channel().watch(events::onMemberChanged);
         return discovery.channel();
@@ -102,18 +106,33 @@ public final class CoordinationDiscoveryAutoConfiguration {
 
     @Bean
     CoordinationLifecycle coordinationDiscoveryLifecycle(
-            Discovery discovery, NodeIdClaim claim, ShutdownAwaiter waits, ApplicationContext context) {
-        return Links.createLifecycle(context, discovery.channel()::start)
+            ObjectProvider<Discovery> discovery,
+            NodeIdClaim claim,
+            StartGate links,
+            CoordinationProperties properties,
+            ObjectProvider<SslBundles> bundles,
+            ShutdownAwaiter waits,
+            ApplicationContext context) {
+        Links.validate(properties.peers(), bundles);
+        return Links.createLifecycle(
+                        context, () -> discovery.getObject().channel().start())
+                .behind(links)
                 .onEveryStart(() -> {
-                    withTimeout(discovery.register()).join();
+                    withTimeout(discovery.getObject().register()).join();
                     // The registration protects the node id from now on
                     claim.close();
                 })
-                .onPause(() -> withTimeout(discovery.unregister()))
+                .onPause(() -> withTimeout(discovery.getObject().unregister()))
                 .onClose(() -> {
-                    waits.withStoreTimeout(discovery.unregister()).join();
-                    return waits.withStoreTimeout(discovery.leave());
+                    waits.withStoreTimeout(discovery.getObject().unregister()).join();
+                    return waits.withStoreTimeout(discovery.getObject().leave());
                 });
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationPortLifecycle(
+            ObjectProvider<PeerChannel> channel, StartGate links, ApplicationContext context) {
+        return Links.createPortLifecycle(context, channel).behind(links);
     }
 
     private static CompletableFuture<Boolean> withTimeout(CompletableFuture<?> call) {

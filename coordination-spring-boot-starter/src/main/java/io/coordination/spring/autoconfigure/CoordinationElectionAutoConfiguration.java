@@ -3,22 +3,25 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.annotation.LeaderOnly;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.VectorClock;
-import io.coordination.channel.Channel;
 import io.coordination.election.CoordinatorBuilder;
 import io.coordination.election.ElectionObserver;
 import io.coordination.election.GroupSettings;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.LeadershipListener;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.autoconfigure.internal.instance.Links;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.internal.BeanAnnotations;
 import io.coordination.spring.settings.VariableNames;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -29,6 +32,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for leader election. */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, CoordinationMessagesAutoConfiguration.class})
@@ -41,7 +45,6 @@ public final class CoordinationElectionAutoConfiguration {
             CoordinationProperties properties,
             DistributedLockManager locks,
             LocalInstance localInstance,
-            ObjectProvider<Channel> channel,
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<ElectionObserver> observers,
             ListableBeanFactory beans,
@@ -61,7 +64,7 @@ public final class CoordinationElectionAutoConfiguration {
                 .forEach(name -> builder.group(name, GroupSettings.defaults()));
         CommonConfiguration.createVirtualThreadExecutor("coordination-election-", environment)
                 .ifPresent(builder::callbacks);
-        channel.ifUnique(builder::channel);
+        Optional.ofNullable(Links.findChannel(beans)).ifPresent(builder::channel);
         observers.orderedStream().forEach(builder::observer);
         return builder.build();
     }
@@ -98,24 +101,28 @@ public final class CoordinationElectionAutoConfiguration {
 
     @Bean
     CoordinationLifecycle coordinationElectionLifecycle(
-            InstanceCoordinator coordinator,
+            ObjectProvider<InstanceCoordinator> coordinators,
             ObjectProvider<LeadershipListener> listeners,
             ApplicationEvents events,
+            StartGate links,
             ApplicationContext context) {
+        Supplier<InstanceCoordinator> coordinator = SingletonSupplier.of(coordinators::getObject)::obtain;
         return new CoordinationLifecycle(Phases.ELECTION, context)
+                .behind(links)
                 // Listeners are registered before the first election
                 .onFirstStart(() -> {
                     coordinator
+                            .get()
                             .groups()
                             .forEach(group ->
-                                    events.createLeadershipEvents(group).registerListeners(coordinator));
-                    listeners.orderedStream().forEach(coordinator::watch);
+                                    events.createLeadershipEvents(group).registerListeners(coordinator.get()));
+                    listeners.orderedStream().forEach(coordinator.get()::watch);
                 })
-                .onEveryStart(coordinator::start)
-                .keepAliveIf(() -> coordinator.groups().stream()
+                .onEveryStart(() -> coordinator.get().start())
+                .keepAliveIf(() -> coordinator.get().groups().stream()
                         .anyMatch(group -> group.settings().mayLead()))
-                .onPause(coordinator::pause)
-                .onClosing(coordinator::withdrawCandidacy)
-                .onClose(coordinator::shutDown);
+                .onPause(() -> coordinator.get().pause())
+                .onClosing(() -> coordinator.get().withdrawCandidacy())
+                .onClose(() -> coordinator.get().shutDown());
     }
 }

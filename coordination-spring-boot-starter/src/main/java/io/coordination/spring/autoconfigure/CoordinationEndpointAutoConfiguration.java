@@ -1,15 +1,12 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.durable.DurableListeners;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.channel.Channel;
 import io.coordination.election.InstanceCoordinator;
-import io.coordination.job.ScheduledJobs;
-import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
-import io.coordination.spring.actuate.DurableView;
-import io.coordination.spring.actuate.JobsView;
-import io.coordination.spring.actuate.JournalView;
 import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
@@ -17,14 +14,19 @@ import io.coordination.spring.actuate.OperationHistory;
 import io.coordination.spring.actuate.OperationsView;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.actuate.StatesView;
+import io.coordination.spring.actuate.internal.StoredWorkViews;
+import io.coordination.spring.internal.DefaultsTable;
+import io.coordination.spring.internal.UsedBeans;
+import io.coordination.state.StateManagers;
 import io.coordination.time.TimeSource;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /** Auto-configuration for the Actuator endpoint and the history it shows. */
@@ -58,31 +60,26 @@ public final class CoordinationEndpointAutoConfiguration {
             CoordinationNode node,
             DistributedLockManager locks,
             LockHistory history,
-            ObjectProvider<PeerStatus> peers,
-            ObjectProvider<OperationsView> operations,
-            ObjectProvider<MessagesView> messages,
-            ObjectProvider<InstanceCoordinator> coordinators,
-            ObjectProvider<StatesView> states,
-            ObjectProvider<DurableListeners> durable,
-            ObjectProvider<DurableOperations> durableOperations,
-            ObjectProvider<ScheduledJobs> scheduledJobs,
             TimeSource time,
-            CoordinationProperties properties) {
-        DurableListeners listeners = durable.getIfUnique();
-        DurableOperations journal = durableOperations.getIfUnique();
-        ScheduledJobs jobs = scheduledJobs.getIfUnique();
-        boolean hideData = properties.page().hideData();
+            CoordinationProperties properties,
+            ApplicationContext context) {
+        UsedBeans used = UsedBeans.of(context);
+        StoredWorkViews stored =
+                new StoredWorkViews(used, time, properties.page().hideData());
+        String defaults = DefaultsTable.configuredVersion(Binder.get(context.getEnvironment()));
         return new CoordinationEndpoint(
                 node,
                 locks,
                 history,
-                peers.getIfAvailable(),
-                operations.getIfAvailable(),
-                messages.getIfAvailable(),
-                coordinators.getIfUnique(),
-                states.getIfAvailable(),
-                listeners == null ? null : new DurableView(listeners, time, hideData),
-                journal == null ? null : new JournalView(journal, time, hideData),
-                jobs == null ? null : new JobsView(jobs, time, hideData));
+                defaults.isEmpty() ? "v1" : defaults,
+                () -> new CoordinationEndpoint.Sections(
+                        used.find(PeerStatus.class, Channel.class),
+                        used.find(OperationsView.class, AtomicOperationExecutor.class),
+                        used.find(MessagesView.class, CrossInstanceSynchronizer.class),
+                        used.find(InstanceCoordinator.class),
+                        used.find(StatesView.class, StateManagers.class),
+                        stored.durable().orElse(null),
+                        stored.journal().orElse(null),
+                        stored.jobs().orElse(null)));
     }
 }

@@ -5,7 +5,10 @@ import io.coordination.spring.actuate.Boot3HealthIndicator;
 import io.coordination.spring.actuate.CoordinationHealthIndicator;
 import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.internal.RecentWorkProblems;
+import io.coordination.spring.internal.UsedBeans;
+import io.coordination.spring.page.PageSettings;
 import io.coordination.time.TimeSource;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -33,13 +36,12 @@ public final class CoordinationHealthAutoConfiguration {
 
     static final String BEAN_NAME = "coordinationHealthIndicator";
 
-    private static Diagnosis createDiagnosis(BeanFactory beans) {
-        CoordinationProperties properties = beans.getBean(CoordinationProperties.class);
-        return Diagnosis.of(beans, properties.page().slow())
-                .withWorkProblems(new RecentWorkProblems(
-                        beans,
-                        beans.getBean(TimeSource.class),
-                        properties.page().hideData()));
+    private static Supplier<Diagnosis> createDiagnosis(BeanFactory beans) {
+        PageSettings page = beans.getBean(CoordinationProperties.class).page();
+        UsedBeans used = UsedBeans.of(beans);
+        RecentWorkProblems workProblems =
+                new RecentWorkProblems(beans, beans.getBean(TimeSource.class), page.hideData());
+        return () -> Diagnosis.of(beans, used, page.slow()).withWorkProblems(workProblems);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -21,9 +21,11 @@ import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import io.coordination.spring.autoconfigure.internal.binding.TopicSettings;
+import io.coordination.spring.autoconfigure.internal.instance.Links;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.autoconfigure.internal.messages.DurableTopicNames;
 import io.coordination.spring.autoconfigure.internal.messages.MessageSubscribers;
 import io.coordination.spring.autoconfigure.internal.messages.OnceRequirements;
@@ -88,7 +90,8 @@ public final class CoordinationMessagesAutoConfiguration {
             DurableTopicNames ownTopics,
             ObjectProvider<StoredTopics> storedTopics,
             LocalInstance localInstance,
-            ObjectProvider<Channel> channel,
+            StartGate links,
+            BeanFactory beans,
             ObjectProvider<MessageObserver> observers,
             ObjectProvider<DeadLetters> deadLetters,
             KeptDeadLetters keptDeadLetters,
@@ -108,10 +111,13 @@ public final class CoordinationMessagesAutoConfiguration {
         CommonConfiguration.createVirtualThreadExecutor("coordination-messages-", environment)
                 .ifPresent(builder::workers);
         Map<String, Publishing> publishing = ownTopics.publishing(properties.messages());
+        TopicSettings topics = new TopicSettings(properties.messages(), environment);
+        if (properties.messages().publish() == Publishing.AFTER_COMMIT) {
+            builder.afterCommitByDefault();
+            topics.entriesWithPublish().forEach(entry -> publishing.putIfAbsent(entry, Publishing.NOW));
+        }
         builder.publishing(
-                publishing,
-                new TopicSettings(properties.messages(), environment)::entryForPublishing,
-                transactions.getIfAvailable(() -> Transactions.NONE));
+                publishing, topics::entryForPublishing, transactions.getIfAvailable(() -> Transactions.NONE));
         DurableTopics durable = durableTopics.getIfAvailable();
         storedTopics.ifAvailable(stored -> builder.durableIf(
                 followOrWarn(stored, ownTopics, properties.messages().followDurableTopics() ? durable : null)));
@@ -124,12 +130,15 @@ public final class CoordinationMessagesAutoConfiguration {
                     }),
                     locks.getObject());
         }
-        channel.ifUnique(links -> {
-            builder.channel(links);
+        Channel channel = Links.findChannel(beans);
+        if (channel != null) {
+            builder.channel(channel);
             subscribers.observeJoin(builder);
-        });
+        }
         observers.orderedStream().forEach(builder::observer);
-        return durable == null ? builder.build() : durable.around(builder.build(), keptDeadLetters);
+        CrossInstanceSynchronizer synchronizer =
+                durable == null ? builder.build() : durable.around(builder.build(), keptDeadLetters);
+        return links.isOpen() ? synchronizer : subscribers.startOnFirstUse(synchronizer, links);
     }
 
     /**
@@ -200,18 +209,19 @@ public final class CoordinationMessagesAutoConfiguration {
 
     @Bean
     CoordinationLifecycle coordinationMessagesLifecycle(
-            MessageSubscribers subscribers,
-            ObjectProvider<Channel> channel,
+            ObjectProvider<MessageSubscribers> subscribers,
+            StartGate links,
             CoordinationProperties properties,
             DurableTopicNames ownTopics,
             ApplicationContext context) {
         requireAutoConfiguredSynchronizer(ownTopics.publishing(properties.messages()), context);
-        boolean isIsolated = properties.effectiveStore() != Store.LOCAL
-                && channel.stream().findAny().isEmpty();
+        boolean isIsolated =
+                properties.effectiveStore() != Store.LOCAL && context.getBeanNamesForType(Channel.class).length == 0;
         return new CoordinationLifecycle(Phases.MESSAGES, context)
-                .onFirstStart(() -> subscribers.start(isIsolated))
-                .keepAliveIf(subscribers::hasSubscribers)
-                .onClose(subscribers::finish);
+                .behind(links)
+                .onFirstStart(() -> subscribers.getObject().start(isIsolated))
+                .keepAliveIf(() -> subscribers.getObject().hasSubscribers())
+                .onClose(() -> subscribers.getObject().finish());
     }
 
     private static InvalidConfigurationPropertyValueException missingDatabaseException(

@@ -13,6 +13,7 @@ import io.coordination.spring.actuate.OperationsView;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ShutdownAwaiter;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.spring.metrics.ObservedOperations;
 import io.coordination.spring.metrics.OperationObservationConvention;
 import io.coordination.spring.metrics.TurnTimes;
@@ -23,7 +24,6 @@ import io.coordination.time.TimeSource;
 import io.micrometer.context.ContextSnapshotFactory;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,15 +76,16 @@ public final class CoordinationOperationsAutoConfiguration {
 
     @Bean
     CoordinationLifecycle coordinationOperationExecutorLifecycle(
-            List<AtomicOperationExecutor> executors,
             ShutdownAwaiter waits,
             CoordinationProperties properties,
             Environment environment,
             ApplicationContext context) {
         warnIfPhaseTimeoutTooShort(properties.operations().shutdown().timeout(), environment);
+        UsedBeans used = UsedBeans.of(context);
         return new CoordinationLifecycle(Phases.OPERATIONS, context)
-                .onClose(() -> CompletableFuture.allOf(
-                        executors.stream().map(waits::whenOperationsFinish).toArray(CompletableFuture[]::new)));
+                .onClose(() -> CompletableFuture.allOf(used.findAll(AtomicOperationExecutor.class).stream()
+                        .map(waits::whenOperationsFinish)
+                        .toArray(CompletableFuture[]::new)));
     }
 
     private static void warnIfPhaseTimeoutTooShort(Duration timeout, Environment environment) {

@@ -91,7 +91,10 @@ public final class CoordinationPeersAutoConfiguration {
     }
 
     @Bean(destroyMethod = "close")
-    @ConditionalOnSetting(name = "coordination.store", havingValue = "peers", matchIfMissing = true)
+    @ConditionalOnSetting(
+            name = "coordination.store",
+            havingValue = {"peers", "auto"},
+            matchIfMissing = true)
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class, StoreProvider.class})
     PeerLeaseStore coordinationLeaseStore(
             CoordinationProperties properties, LocalInstance instance, PeerGroup group, Channel channel) {
@@ -121,6 +124,12 @@ public final class CoordinationPeersAutoConfiguration {
                 leaseStore.start();
             }
         });
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationPeerPortLifecycle(
+            ObjectProvider<PeerChannel> channel, ApplicationContext context) {
+        return Links.createPortLifecycle(context, channel);
     }
 
     @Bean

@@ -30,8 +30,7 @@ import org.springframework.validation.Validator;
  *
  * @param nodeId Unique name of this instance. Defaults to the host name, with a number appended for additional
  *     instances with that host name.
- * @param store Store that grants leases: a majority of peers.members, a database, Redis, or this JVM. Defaults to the
- *     members if any are listed, and to this JVM otherwise.
+ * @param store Store that grants leases: a majority of peers.members, a database, Redis, or this JVM. With auto, the members if any are listed, else the database, else Redis. Defaults to the members if any are listed, and to this JVM otherwise.
  * @param peers Settings for the other instances.
  * @param locks Lock settings.
  * @param operations Operation settings.
@@ -46,6 +45,9 @@ import org.springframework.validation.Validator;
  * @param strictTypes Whether a payload, argument or result that loses data in JSON is refused rather than logged, and a
  *     listener gets only the types that it declares.
  * @param jobs Settings for scheduled jobs.
+ * @param enabled Whether the starter is active. If not, it has no beans, and annotated methods run without coordination.
+ * @param onDemand Whether features, their tables and the links between instances start only when the application uses them.
+ * @param problemDetails Whether a web request that fails on a busy lock, a full queue or an unavailable store gets status 409 or 503, unless the application handles the exception.
  */
 @ConfigurationProperties(prefix = "coordination", ignoreUnknownFields = false)
 public record CoordinationProperties(
@@ -62,13 +64,16 @@ public record CoordinationProperties(
         @DefaultValue("false") boolean sideBySide,
         @NestedConfigurationProperty @DefaultValue PageSettings page,
         @DefaultValue("false") boolean strictTypes,
-        @NestedConfigurationProperty @DefaultValue JobProperties jobs)
+        @NestedConfigurationProperty @DefaultValue JobProperties jobs,
+        @DefaultValue("true") boolean enabled,
+        @DefaultValue("false") boolean onDemand,
+        @DefaultValue("false") boolean problemDetails)
         implements Validator {
 
     @ConstructorBinding
     public CoordinationProperties {}
 
-    /** Creates properties that only warn about types, and have the default values for {@code jobs}. */
+    /** Creates properties with the default values of the settings that were added after {@code page}. */
     public CoordinationProperties(
             @Nullable String nodeId,
             @Nullable Store store,
@@ -96,7 +101,10 @@ public record CoordinationProperties(
                 sideBySide,
                 page,
                 false,
-                new JobProperties(false, null));
+                new JobProperties(false, null, false),
+                true,
+                false,
+                false);
     }
 
     /** Creates properties with default values for {@code websocket}, {@code sideBySide} and {@code page}. */
@@ -155,7 +163,10 @@ public record CoordinationProperties(
         /** A database: PostgreSQL, MariaDB, MySQL or H2. */
         JDBC,
         /** A single Redis server. */
-        REDIS
+        REDIS,
+
+        /** The listed members, else the application's database, else its Redis. Without any, startup fails. */
+        AUTO
     }
 
     /**
@@ -165,7 +176,7 @@ public record CoordinationProperties(
      */
     @Internal
     public Store effectiveStore() {
-        if (store == null || store == Store.PEERS && !peers.enabled()) {
+        if (store == null || store == Store.AUTO || store == Store.PEERS && !peers.enabled()) {
             return peers.members().isEmpty() ? Store.LOCAL : Store.PEERS;
         }
         return store;
@@ -503,6 +514,7 @@ public record CoordinationProperties(
      * @param mailboxTable Table that carries messages between instances without a direct link. On PostgreSQL, it is
      *     needed only if notifications are not delivered.
      * @param jobTable Table of the latest ticks and runs of scheduled jobs, in the same database as the lock table.
+     * @param requireTables Whether startup fails if a feature in use lacks its table, rather than continuing with weaker guarantees.
      */
     public record Jdbc(
             @Nullable String dataSource,
@@ -514,10 +526,37 @@ public record CoordinationProperties(
             @Nullable String application,
             @DefaultValue(OutboxTable.DEFAULT_NAME) String outboxTable,
             @DefaultValue(MailboxTable.DEFAULT_NAME) String mailboxTable,
-            @DefaultValue(JobTable.DEFAULT_NAME) String jobTable) {
+            @DefaultValue(JobTable.DEFAULT_NAME) String jobTable,
+            @DefaultValue("false") boolean requireTables) {
 
         @ConstructorBinding
         public Jdbc {}
+
+        /** Creates settings that do not require tables. */
+        public Jdbc(
+                @Nullable String dataSource,
+                String lockTable,
+                String fenceTable,
+                String inboxTable,
+                String stateTable,
+                SchemaInitialization initializeSchema,
+                @Nullable String application,
+                String outboxTable,
+                String mailboxTable,
+                String jobTable) {
+            this(
+                    dataSource,
+                    lockTable,
+                    fenceTable,
+                    inboxTable,
+                    stateTable,
+                    initializeSchema,
+                    application,
+                    outboxTable,
+                    mailboxTable,
+                    jobTable,
+                    false);
+        }
 
         /** Creates settings without an application name and with default names for the remaining tables. */
         public Jdbc(

@@ -10,10 +10,13 @@ import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateManagers;
 import io.coordination.state.StateObserver;
 import java.util.concurrent.CompletableFuture;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -45,10 +48,10 @@ public final class CoordinationStateAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    StatesView coordinationStatesView(
-            ObjectProvider<AtomicStateManager<?, ?>> managers,
-            ObjectProvider<ConnectionStateSynchronizer> connections) {
-        return new StatesView(() -> managers.orderedStream().toList(), connections.getIfUnique());
+    StatesView coordinationStatesView(ObjectProvider<AtomicStateManager<?, ?>> managers, BeanFactory beans) {
+        UsedBeans used = UsedBeans.of(beans);
+        return StatesView.of(
+                () -> managers.orderedStream().toList(), () -> used.find(ConnectionStateSynchronizer.class));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -62,7 +65,9 @@ public final class CoordinationStateAutoConfiguration {
                 StateManagers managers,
                 ApplicationEvents events,
                 LocalInstance instance,
+                StartGate links,
                 ObjectProvider<Channel> channel) {
+            links.open();
             ConnectionsBuilder builder = new ConnectionsBuilder(instance.id(), messages, managers)
                     .timeSource(instance.time())
                     .scheduler(instance.scheduler());
@@ -74,17 +79,21 @@ public final class CoordinationStateAutoConfiguration {
 
         @Bean
         CoordinationLifecycle coordinationConnectionsStart(
-                ConnectionStateSynchronizer connections, ApplicationContext context) {
-            return new CoordinationLifecycle(Phases.CONNECTIONS_START, context).onEveryStart(connections::start);
+                ObjectProvider<ConnectionStateSynchronizer> connections, StartGate links, ApplicationContext context) {
+            return new CoordinationLifecycle(Phases.CONNECTIONS_START, context)
+                    .behind(links)
+                    .onEveryStart(() -> connections.getObject().start());
         }
 
         @Bean
         CoordinationLifecycle coordinationConnectionsEnd(
-                ConnectionStateSynchronizer connections, ApplicationContext context) {
-            return new CoordinationLifecycle(Phases.CONNECTIONS_END, context).onClose(() -> {
-                connections.close();
-                return CompletableFuture.completedFuture(null);
-            });
+                ObjectProvider<ConnectionStateSynchronizer> connections, StartGate links, ApplicationContext context) {
+            return new CoordinationLifecycle(Phases.CONNECTIONS_END, context)
+                    .behind(links)
+                    .onClose(() -> {
+                        connections.getObject().close();
+                        return CompletableFuture.completedFuture(null);
+                    });
         }
     }
 }

@@ -7,14 +7,18 @@ import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LongWaits;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Lazy;
 
 /**
  * Auto-configuration that breaks deadlocks between linked instances. The lock manager itself breaks deadlocks within
@@ -27,20 +31,42 @@ import org.springframework.context.annotation.Lazy;
 public final class DeadlockDetectionAutoConfiguration {
 
     @Bean
-    @Lazy(false)
     @Nullable
     DeadlockDetector coordinationDeadlockDetector(
             @Qualifier("coordinationLockManager") DistributedLockManager locks,
             CoordinationNode node,
             Channel channel,
             LocalInstance instance) {
+        LongWaits waits = findLongWaits(locks, node);
+        return waits == null
+                ? null
+                : DeadlockDetector.start(instance.id(), waits, channel, instance.time(), instance.scheduler());
+    }
+
+    /** Each instance in a deadlock has a long wait, so all of them open their links. */
+    @Bean
+    CoordinationLifecycle coordinationDeadlockDetectorLifecycle(
+            @Qualifier("coordinationLockManager") DistributedLockManager locks,
+            CoordinationNode node,
+            ObjectProvider<DeadlockDetector> detector,
+            StartGate links,
+            ApplicationContext context) {
+        LongWaits waits = findLongWaits(locks, node);
+        if (waits != null) {
+            waits.addListener(links::open);
+        }
+        return new CoordinationLifecycle(Phases.RECEIVERS, context)
+                .behind(links)
+                .onFirstStart(detector::getIfAvailable);
+    }
+
+    private static @Nullable LongWaits findLongWaits(DistributedLockManager locks, CoordinationNode node) {
         // An application aspect may have wrapped the manager in a proxy
         DistributedLockManager unproxied =
                 AopProxyUtils.getSingletonTarget(locks) instanceof DistributedLockManager target ? target : locks;
-        LongWaits waits = LockManagerBuilder.findLongWaits(unproxied).orElse(null);
         // With the local store, the same resource on two instances refers to two different locks
-        return waits == null || node.store().equals("local")
+        return node.store().equals("local")
                 ? null
-                : DeadlockDetector.start(instance.id(), waits, channel, instance.time(), instance.scheduler());
+                : LockManagerBuilder.findLongWaits(unproxied).orElse(null);
     }
 }

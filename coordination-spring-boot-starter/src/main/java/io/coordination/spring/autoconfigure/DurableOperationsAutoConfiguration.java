@@ -16,11 +16,13 @@ import io.coordination.runtime.Workers;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.MissingDataSourceAnalyzer;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.spring.internal.stored.AbandonedOperations;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.method.OperationTransactionAdvisor;
@@ -120,21 +122,26 @@ public final class DurableOperationsAutoConfiguration {
     }
 
     @Bean
-    CoordinationLifecycle coordinationRecoveryLifecycle(DurableOperations operations, ApplicationContext context) {
+    CoordinationLifecycle coordinationRecoveryLifecycle(
+            ObjectProvider<DurableOperations> operations, ApplicationContext context) {
         Supplier<CompletionStage<?>> stop = () -> {
-            operations.stopRecovery();
+            operations.getObject().stopRecovery();
             return CompletableFuture.completedFuture(true);
         };
         return new CoordinationLifecycle(Phases.RECOVERY, context)
-                .onEveryStart(operations::startRecovery)
+                .behind(StartGate.openedBy(DurableOperations.class, UsedBeans.of(context)))
+                .onEveryStart(() -> operations.getObject().startRecovery())
                 .onPause(stop)
                 .onClose(stop);
     }
 
     @Bean
-    CoordinationLifecycle coordinationJournalLifecycle(DurableOperations operations, ApplicationContext context) {
+    CoordinationLifecycle coordinationJournalLifecycle(
+            ObjectProvider<DurableOperations> operations, ApplicationContext context) {
         return new CoordinationLifecycle(Phases.JOURNAL, context)
+                .behind(StartGate.openedBy(DurableOperations.class, UsedBeans.of(context)))
                 .onClose(() -> operations
+                        .getObject()
                         .flush()
                         .handle((done, failure) -> true)
                         .completeOnTimeout(false, 1, TimeUnit.SECONDS));
@@ -149,15 +156,15 @@ public final class DurableOperationsAutoConfiguration {
         @Bean
         CoordinationLifecycle coordinationAbandonedOperationsLifecycle(
                 DataSources databases,
-                DurableOperations operations,
                 CoordinationProperties properties,
                 LocalInstance instance,
                 ApplicationContext context) {
             String table = properties.operations().durable().table();
+            UsedBeans used = UsedBeans.of(context);
             AbandonedOperations abandoned = new AbandonedOperations(
                     () -> JdbcJournal.findAbandoned(
                             databases.forApplication(), new JournalTable(table, databases.application)),
-                    operations::isInUse,
+                    () -> used.findAll(DurableOperations.class).stream().anyMatch(DurableOperations::isInUse),
                     instance.time(),
                     instance.scheduler());
             Supplier<CompletionStage<?>> stop = () -> {

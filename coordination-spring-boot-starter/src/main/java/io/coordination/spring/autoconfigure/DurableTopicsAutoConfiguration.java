@@ -5,7 +5,6 @@ import io.coordination.causal.DeadLetters;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.internal.Messaging;
-import io.coordination.channel.Channel;
 import io.coordination.durable.DurableContext;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
@@ -13,9 +12,11 @@ import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.autoconfigure.internal.instance.Links;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.autoconfigure.internal.messages.DurableTopicNames;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.spring.internal.stored.StoredTopics;
@@ -89,7 +90,6 @@ public final class DurableTopicsAutoConfiguration {
             ObjectProvider<StoredTopics> storedTopics,
             ListableBeanFactory beans,
             LocalInstance instance,
-            ObjectProvider<Channel> channel,
             ObjectProvider<MessageObserver> observers,
             ObjectProvider<DeadLetters> deadLetters,
             Environment environment) {
@@ -115,15 +115,24 @@ public final class DurableTopicsAutoConfiguration {
         if (messages.followDurableTopics()) {
             storedTopics.ifAvailable(stored -> names.addAll(stored.readAtStartup()));
         }
-        DurableTopics topics = new DurableTopics(names, outbox, context, channel.getIfUnique());
+        DurableTopics topics = new DurableTopics(names, outbox, context, Links.findChannel(beans));
+        String tableProblem = topics.tableProblem();
+        if (tableProblem != null && properties.jdbc().requireTables()) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "coordination.jdbc.outbox-table",
+                    properties.jdbc().outboxTable(),
+                    "Durable topics need their tables. " + tableProblem);
+        }
         String problem = headersProblem.get();
         if (problem != null
                 && (properties.strictTypes()
+                        || properties.jdbc().requireTables()
                         || beans.getBeanNamesForType(ContextPropagator.class, true, false).length > 0)) {
             throw new InvalidConfigurationPropertyValueException(
                     "coordination.jdbc.outbox-table",
                     properties.jdbc().outboxTable(),
-                    "Strict types and a ContextPropagator need the headers of durable messages. " + problem);
+                    "Strict types, required tables and a ContextPropagator need the headers of durable messages. "
+                            + problem);
         }
         return topics;
     }
@@ -133,10 +142,13 @@ public final class DurableTopicsAutoConfiguration {
      * listeners must not consume the messages of the running test.
      */
     @Bean
-    CoordinationLifecycle coordinationDurableTopicsLifecycle(DurableTopics topics, ApplicationContext context) {
+    CoordinationLifecycle coordinationDurableTopicsLifecycle(
+            ObjectProvider<DurableTopics> topics, StartGate links, ApplicationContext context) {
         return new CoordinationLifecycle(Phases.MESSAGES, context)
-                .onEveryStart(topics::resume)
-                .onPause(() -> topics.pause()
+                .behind(links)
+                .onEveryStart(() -> topics.getObject().resume())
+                .onPause(() -> topics.getObject()
+                        .pause()
                         .thenApply(done -> true)
                         .completeOnTimeout(false, PAUSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }

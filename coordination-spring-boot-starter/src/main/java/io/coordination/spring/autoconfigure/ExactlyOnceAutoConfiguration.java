@@ -10,13 +10,16 @@ import io.coordination.jdbc.JdbcInbox;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.autoconfigure.internal.messages.DurableTopicNames;
 import io.coordination.spring.autoconfigure.internal.messages.ExactlyOnceWarnings;
 import io.coordination.spring.autoconfigure.internal.messages.InboxSweeper;
 import io.coordination.spring.autoconfigure.internal.messages.MessageSubscribers;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
+import io.coordination.spring.internal.UsedBeans;
 import java.util.List;
 import java.util.Objects;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -39,8 +42,7 @@ public final class ExactlyOnceAutoConfiguration {
     @Bean(destroyMethod = "")
     InboxSweeper coordinationInboxSweeper(
             ObjectProvider<Inbox> inboxes,
-            ObjectProvider<Outbox> outbox,
-            ObjectProvider<Channel> channel,
+            BeanFactory beans,
             CoordinationProperties properties,
             Environment environment,
             LocalInstance instance) {
@@ -54,9 +56,9 @@ public final class ExactlyOnceAutoConfiguration {
                                 application,
                                 instance.cluster(),
                                 instance.id(),
-                                () -> members(channel)))
+                                () -> members(beans)))
                         .toList(),
-                outbox::getIfUnique,
+                () -> beans.getBeanProvider(Outbox.class).getIfUnique(),
                 instance.time(),
                 instance.scheduler());
     }
@@ -64,33 +66,37 @@ public final class ExactlyOnceAutoConfiguration {
     /** Starts after messaging, when all listeners are known and this instance has joined the others. */
     @Bean
     CoordinationLifecycle coordinationExactlyOnceLifecycle(
-            MessageSubscribers subscribers,
-            InboxSweeper sweeper,
-            ObjectProvider<Channel> channel,
+            ObjectProvider<MessageSubscribers> subscribers,
+            ObjectProvider<InboxSweeper> sweeper,
             ObjectProvider<TableInitializerBean> tables,
             DurableTopicNames durableTopics,
             CoordinationProperties properties,
             ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.MESSAGES + 1, context).onFirstStart(() -> {
-            List<Subscriber<?>> listeners = subscribers.getSubscribersWithInbox();
-            ExactlyOnceWarnings warnings = new ExactlyOnceWarnings(
-                    properties,
-                    durableTopics.names(),
-                    members(channel),
-                    () -> tables.stream().allMatch(TableInitializerBean::isEmbedded));
-            listeners.forEach(warnings::warnAbout);
-            sweeper.start(listeners.size());
-        });
+        return new CoordinationLifecycle(Phases.MESSAGES + 1, context)
+                .behind(StartGate.openedBy(Inbox.class, UsedBeans.of(context)))
+                .onFirstStart(() -> {
+                    List<Subscriber<?>> listeners = subscribers.getObject().getSubscribersWithInbox();
+                    ExactlyOnceWarnings warnings = new ExactlyOnceWarnings(
+                            properties,
+                            durableTopics.names(),
+                            members(context),
+                            () -> tables.stream().allMatch(TableInitializerBean::isEmbedded));
+                    listeners.forEach(warnings::warnAbout);
+                    sweeper.getObject().start(listeners.size());
+                });
     }
 
     /** Stops after messaging, because listeners use the inbox until then. */
     @Bean
-    CoordinationLifecycle coordinationInboxSweeperLifecycle(InboxSweeper sweeper, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.MESSAGES - 1, context).onClose(sweeper::close);
+    CoordinationLifecycle coordinationInboxSweeperLifecycle(
+            ObjectProvider<InboxSweeper> sweeper, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.MESSAGES - 1, context)
+                .behind(StartGate.openedBy(Inbox.class, UsedBeans.of(context)))
+                .onClose(() -> sweeper.getObject().close());
     }
 
-    private static List<Member> members(ObjectProvider<Channel> channel) {
-        Channel links = channel.getIfUnique();
+    private static List<Member> members(BeanFactory beans) {
+        Channel links = UsedBeans.of(beans).find(Channel.class);
         return links == null ? List.of() : links.members();
     }
 }

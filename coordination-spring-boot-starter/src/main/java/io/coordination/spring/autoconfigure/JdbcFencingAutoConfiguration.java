@@ -2,10 +2,13 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.jdbc.internal.fence.JdbcFenceStore;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
@@ -16,6 +19,7 @@ import io.coordination.spring.internal.fencing.JdbcMethodFencing;
 import io.coordination.spring.internal.fencing.LoadedEntities;
 import io.coordination.spring.internal.fencing.TransactionFences;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -26,6 +30,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
@@ -52,6 +57,17 @@ public final class JdbcFencingAutoConfiguration {
     @ConditionalOnMissingBean(name = "coordinationFenceTableInitializer")
     TableInitializerBean coordinationFenceTableInitializer(DataSources databases) {
         return new TableInitializerBean(databases, Feature.FENCE, databases.lockDataSource());
+    }
+
+    /** Closes the connections of all features when the context stops, as a checkpoint requires. */
+    @Bean
+    CoordinationLifecycle coordinationOwnConnectionsLifecycle(ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.SOCKETS - 1, context)
+                .ignoreTestPauses()
+                .onPause(() -> {
+                    OwnConnections.closeAllIdle();
+                    return CompletableFuture.completedFuture(true);
+                });
     }
 
     @Bean

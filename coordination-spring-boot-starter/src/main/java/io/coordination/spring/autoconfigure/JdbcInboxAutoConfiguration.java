@@ -9,7 +9,10 @@ import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurati
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
+import java.util.List;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -52,8 +55,13 @@ public final class JdbcInboxAutoConfiguration {
     @Bean
     @DependsOnDatabaseInitialization
     JdbcInbox coordinationJdbcInbox(
-            DataSources databases, PlatformTransactionManager transactions, LocalInstance instance) {
+            DataSources databases,
+            @Qualifier("coordinationInboxTableInitializer") ObjectProvider<TableInitializerBean> initializer,
+            PlatformTransactionManager transactions,
+            LocalInstance instance) {
         InboxTable table = new InboxTable(databases.jdbc.inboxTable());
-        return new JdbcInbox(databases.forTransactions(Feature.INBOX), transactions, instance.nodeId(), table);
+        List<DataSource> dataSources = databases.forTransactions(Feature.INBOX);
+        initializer.ifAvailable(tables -> tables.onFirstUse(databases.forApplication()));
+        return new JdbcInbox(dataSources, transactions, instance.nodeId(), table);
     }
 }

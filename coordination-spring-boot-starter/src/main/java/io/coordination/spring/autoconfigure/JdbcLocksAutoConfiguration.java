@@ -21,6 +21,7 @@ import io.coordination.lock.PolledLeaseStore;
 import io.coordination.spring.autoconfigure.internal.instance.ClusterName;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.instance.NodeIdClaim;
+import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
 import io.coordination.spring.autoconfigure.internal.store.BeanStoreProvider;
@@ -30,6 +31,7 @@ import io.coordination.spring.autoconfigure.internal.store.LockConnections;
 import io.coordination.spring.autoconfigure.internal.store.LockTableSweeper;
 import io.coordination.spring.autoconfigure.internal.store.PoolAddress;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
+import io.coordination.spring.autoconfigure.internal.store.WakeUpSubscription;
 import io.coordination.spring.job.FallbackJobStore;
 import io.coordination.store.StoreProvider;
 import javax.sql.DataSource;
@@ -47,6 +49,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -55,8 +59,9 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.SingletonSupplier;
 
-/** Auto-configuration for locks and instance registration in a database. Enabled by {@code coordination.store=jdbc}. */
+/** Auto-configuration for locks and instance registration in a database. Enabled by {@code coordination.store=jdbc}, or by {@code auto}. */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
@@ -66,7 +71,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
             BootAutoConfigurationNames.R2DBC_3,
             BootAutoConfigurationNames.R2DBC_4
         })
-@ConditionalOnSetting(name = "coordination.store", havingValue = "jdbc")
+@ConditionalOnSetting(
+        name = "coordination.store",
+        havingValue = {"jdbc", "auto"})
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DependsOnDatabaseInitialization.class})
 @Conditional(JdbcLocksAutoConfiguration.OnDatabaseCondition.class)
 @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class, StoreProvider.class})
@@ -107,7 +114,10 @@ public final class JdbcLocksAutoConfiguration {
                 beans,
                 JdbcWakeUps.class,
                 JdbcRegistry.class,
-                links -> beans.getBean(JdbcWakeUps.class).useDiscoveredLinks(links),
+                links -> {
+                    beans.getBean(JdbcWakeUps.class).useDiscoveredLinks(links);
+                    beans.getBean(WakeUpSubscription.class).keep();
+                },
                 () -> createJobStore(databases, beans.getBean(LockConnections.class)));
     }
 
@@ -118,13 +128,24 @@ public final class JdbcLocksAutoConfiguration {
                 connections.dataSource(),
                 new JobTable(databases.jdbc.jobTable(), databases.application),
                 DataSources.DATABASE_TIMEOUT);
+        if (databases.jdbc.requireTables()) {
+            initializer.require(databases.tables(Feature.JOB), store::checkWritePrivileges);
+            return store;
+        }
         return new FallbackJobStore(
                 store, () -> initializer.isPending(databases.tables(Feature.JOB)), JobsAutoConfiguration.TIME_SOURCE);
     }
 
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
-    LockConnections coordinationLockConnections(DataSources databases, BeanFactory beans) {
+    LockConnections coordinationLockConnections(DataSources databases, BeanFactory beans, Environment environment) {
+        if (ConditionalOnSetting.OnSettingCondition.valueOf("coordination.store", environment)
+                        .equals("auto")
+                && PoolAddress.hasEmbeddedUrl(databases.lockDataSource())) {
+            LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class)
+                    .warn(
+                            "Coordination is limited to this JVM, because the application's database is in memory. If there are several instances, use a shared database, or set coordination.store=redis. If there is only one, set coordination.store=jdbc to suppress this warning.");
+        }
         if (!beans.containsBean(DataSources.LOCK_TABLE_BEAN)) {
             databases.createTables(Feature.LOCK, databases.lockDataSource());
         }
@@ -148,6 +169,17 @@ public final class JdbcLocksAutoConfiguration {
         Channel links =
                 beans.getBeanNamesForType(Discovery.class, false, false).length > 0 ? null : channel.getIfAvailable();
         return JdbcWakeUps.of(links, databases, connections, instance.id());
+    }
+
+    @Bean
+    WakeUpSubscription coordinationWakeUpSubscription(
+            JdbcWakeUps wakeUps, ObjectProvider<DistributedLockManager> locks, LocalInstance instance) {
+        return wakeUps.createSubscription(SingletonSupplier.of(locks::getObject)::obtain, instance);
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationWakeUpLifecycle(WakeUpSubscription subscription, ApplicationContext context) {
+        return subscription.createLifecycle(context);
     }
 
     @Bean
@@ -205,7 +237,11 @@ public final class JdbcLocksAutoConfiguration {
     @DependsOn("coordinationJdbcLeaseStore")
     @ConditionalOnMissingBean(Channel.class)
     @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
-    Mailbox coordinationMailbox(DataSources databases, LockConnections connections, JdbcWakeUps wakeUps) {
+    Mailbox coordinationMailbox(
+            DataSources databases,
+            LockConnections connections,
+            JdbcWakeUps wakeUps,
+            ConfigurableApplicationContext context) {
         MailboxTable table = new MailboxTable(databases.jdbc.mailboxTable());
         Runnable createTable = () -> databases.createTables(Feature.MAILBOX, databases.lockDataSource());
         PostgresWakeUps postgres = wakeUps.postgres();
@@ -217,6 +253,10 @@ public final class JdbcLocksAutoConfiguration {
                     connections.dataSource(), table, DataSources.DATABASE_TIMEOUT, createTable);
         }
         createTable.run();
+        // Links that open later are better off without the table than not at all
+        if (!context.isRunning()) {
+            databases.requireTables(Feature.MAILBOX, databases.lockDataSource());
+        }
         return new TableMailbox(connections.dataSource(), table, DataSources.DATABASE_TIMEOUT);
     }
 }

@@ -111,7 +111,8 @@ public final class JobsAutoConfiguration {
                 jobs,
                 calls,
                 new EmbeddedValueResolver(beans),
-                properties.jobs().ownThreads() ? threads::execute : null));
+                properties.jobs().ownThreads() ? threads::execute : null,
+                properties.jobs().runMissedTick()));
     }
 
     /** Follows the settings of Spring Boot's scheduler for the task decorator, virtual threads and the shutdown. */
@@ -144,13 +145,15 @@ public final class JobsAutoConfiguration {
             ScheduledCalls calls,
             JobThreads threads,
             ConfiguredLocks configuredLocks,
+            CoordinationProperties properties,
             ObjectProvider<DistributedLockManager> locks) {
         return new ProgrammaticJobs(
                 jobs,
                 calls,
                 SingletonSupplier.of(locks::getObject)::obtain,
                 configuredLocks::jobOptions,
-                threads::execute);
+                threads::execute,
+                properties.jobs().runMissedTick());
     }
 
     /** Spring schedules annotated methods on the same event, with a listener that was registered earlier. */

@@ -32,6 +32,8 @@ import org.springframework.util.unit.DataSize;
  *     application, before it becomes a dead letter.
  * @param followDurableTopics Whether this instance treats a topic as durable, rather than warns, if the database has
  *     listeners of it from other instances.
+ * @param publish When the messages of a topic without its own setting are sent. Only a named topic can be durable.
+ * @param attempts Number of times a message is delivered to a failing listener that does not set its own number. Does not apply to listeners that run once per application.
  */
 public record MessageProperties(
         @DefaultValue("1024") int window,
@@ -42,7 +44,9 @@ public record MessageProperties(
         @DefaultValue("7d") Duration retention,
         @DefaultValue("false") boolean strictTransactions,
         @DefaultValue("15m") Duration unreadableTimeout,
-        @DefaultValue("false") boolean followDurableTopics) {
+        @DefaultValue("false") boolean followDurableTopics,
+        @DefaultValue("now") Publishing publish,
+        @DefaultValue("5") int attempts) {
 
     @ConstructorBinding
     public MessageProperties {
@@ -57,7 +61,18 @@ public record MessageProperties(
             Duration patience,
             Map<String, Topic> topics,
             Duration retention) {
-        this(window, unhandledBytes, bufferedBytes, patience, topics, retention, false, Duration.ofMinutes(15), false);
+        this(
+                window,
+                unhandledBytes,
+                bufferedBytes,
+                patience,
+                topics,
+                retention,
+                false,
+                Duration.ofMinutes(15),
+                false,
+                Publishing.NOW,
+                SubscriberOptions.defaults().attempts());
     }
 
     /** Creates properties with the default retention. */

@@ -42,6 +42,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param rollbackAttempts Total number of attempts for a rollback that throws an exception.
  * @param shutdown Behavior when the application shuts down.
  * @param durable Settings for the journal of durable operations.
+ * @param releaseSlotOnLockWait Whether an operation that waits for its lock gives its execution slot to another one. It continues as soon as it has the lock, even if all slots are in use.
  */
 public record OperationProperties(
         @DefaultValue("1") int concurrency,
@@ -65,10 +66,61 @@ public record OperationProperties(
         @DefaultValue("30s") Duration rollbackTimeout,
         @DefaultValue("3") int rollbackAttempts,
         @DefaultValue Shutdown shutdown,
-        @NestedConfigurationProperty @DefaultValue DurableOperationProperties durable) {
+        @NestedConfigurationProperty @DefaultValue DurableOperationProperties durable,
+        @DefaultValue("false") boolean releaseSlotOnLockWait) {
 
     @ConstructorBinding
     public OperationProperties {}
+
+    /** Creates properties with which an operation keeps its slot while it waits for its lock. */
+    public OperationProperties(
+            int concurrency,
+            int queueCapacity,
+            @Nullable Integer reservedForCritical,
+            WhenFull whenFull,
+            Duration offerTimeout,
+            Duration agingInterval,
+            int rememberedIds,
+            Duration rememberFor,
+            Duration stallThreshold,
+            Priority priority,
+            Duration timeout,
+            @Nullable Duration queueTimeout,
+            @Nullable Duration deadline,
+            boolean interrupt,
+            Duration cancelGrace,
+            OnAbandoned onAbandoned,
+            int retries,
+            Duration retryBackoff,
+            Duration rollbackTimeout,
+            int rollbackAttempts,
+            Shutdown shutdown,
+            DurableOperationProperties durable) {
+        this(
+                concurrency,
+                queueCapacity,
+                reservedForCritical,
+                whenFull,
+                offerTimeout,
+                agingInterval,
+                rememberedIds,
+                rememberFor,
+                stallThreshold,
+                priority,
+                timeout,
+                queueTimeout,
+                deadline,
+                interrupt,
+                cancelGrace,
+                onAbandoned,
+                retries,
+                retryBackoff,
+                rollbackTimeout,
+                rollbackAttempts,
+                shutdown,
+                durable,
+                false);
+    }
 
     /** Creates properties with the default settings for durable operations. */
     public OperationProperties(
@@ -152,6 +204,7 @@ public record OperationProperties(
         OperationExecutorBuilder builder = new OperationExecutorBuilder()
                 .name(EXECUTOR_NAME)
                 .concurrency(concurrency)
+                .releaseSlotOnLockWait(releaseSlotOnLockWait)
                 .queueCapacity(queueCapacity)
                 .whenFull(whenFull)
                 .offerTimeout(offerTimeout)

@@ -2,13 +2,17 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.permits.PermitLimits;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Lazy;
 
 /** Auto-configuration for comparing permit limits with linked instances. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
@@ -17,18 +21,30 @@ import org.springframework.context.annotation.Lazy;
 public final class PermitLimitsAutoConfiguration {
 
     @Bean
-    @Lazy(false)
-    PermitLimits coordinationPermitLimits(ConfiguredLocks configured, CoordinationNode node, Channel channel) {
+    PermitLimits coordinationPermitLimits(ConfiguredLocks configured) {
         PermitLimits limits = new PermitLimits();
         configured.names().forEach((name, settings) -> {
             if (settings.permits() != null) {
                 limits.lockNamed(name, settings.permits());
             }
         });
-        // With the local store, the same resource is a different lock on each instance
-        if (!node.store().equals("local")) {
-            limits.compareWithPeers(channel);
-        }
         return limits;
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationPermitLimitsLifecycle(
+            PermitLimits limits,
+            CoordinationNode node,
+            ObjectProvider<Channel> channel,
+            StartGate links,
+            ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.RECEIVERS, context)
+                .behind(links)
+                .onFirstStart(() -> {
+                    // With the local store, the same resource is a different lock on each instance
+                    if (!node.store().equals("local")) {
+                        limits.compareWithPeers(channel.getObject());
+                    }
+                });
     }
 }

@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageSettings;
+import io.coordination.causal.Publishing;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
 import io.coordination.election.GroupSettings;
@@ -147,6 +148,12 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         if (messages.unreadableTimeout().isNegative()) {
             reject("messages.unreadable-timeout", "The duration must be 0s or more.");
         }
+        if (messages.publish() == Publishing.DURABLE) {
+            reject(
+                    "messages.publish",
+                    "The value must be now or after-commit. Make each topic durable in coordination.messages.topics.");
+        }
+        requirePositive("messages.attempts", messages.attempts());
         messages.topics().forEach(this::check);
     }
 

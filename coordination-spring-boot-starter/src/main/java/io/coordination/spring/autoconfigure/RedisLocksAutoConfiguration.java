@@ -12,31 +12,39 @@ import io.coordination.redis.RedisStateStore;
 import io.coordination.redis.RedisWakeUps;
 import io.coordination.spring.autoconfigure.internal.instance.ClusterName;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
 import io.coordination.spring.autoconfigure.internal.store.BeanStoreProvider;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.RedisConnections;
 import io.coordination.spring.autoconfigure.internal.store.RedisOrJdbcStateStore;
+import io.coordination.spring.autoconfigure.internal.store.WakeUpSubscription;
 import io.coordination.state.SharedStateStore;
 import io.coordination.store.StoreProvider;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Auto-configuration for locks, instance registration and shared states in Redis, with
@@ -44,13 +52,30 @@ import org.springframework.util.ClassUtils;
  */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
-        after = CoordinationPeersAutoConfiguration.class,
+        after = {CoordinationPeersAutoConfiguration.class, JdbcLocksAutoConfiguration.class},
         afterName = {BootAutoConfigurationNames.REDIS_3, BootAutoConfigurationNames.REDIS_4})
-@ConditionalOnSetting(name = "coordination.store", havingValue = "redis")
+@ConditionalOnSetting(
+        name = "coordination.store",
+        havingValue = {"redis", "auto"})
+@Conditional(RedisLocksAutoConfiguration.OnChosenCondition.class)
 @ConditionalOnClass(RedisConnectionFactory.class)
 @ConditionalOnBean(RedisConnectionFactory.class)
 @Import({CommonConfiguration.class, RedisConnections.class})
 public final class RedisLocksAutoConfiguration {
+
+    /** Matches if Redis is named as the store, or if the application has no other store. */
+    static final class OnChosenCondition extends AnyNestedCondition {
+
+        OnChosenCondition() {
+            super(ConfigurationPhase.REGISTER_BEAN);
+        }
+
+        @ConditionalOnSetting(name = "coordination.store", havingValue = "redis")
+        static final class Named {}
+
+        @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class, StoreProvider.class})
+        static final class NoOtherStore {}
+    }
 
     @Bean
     @ConditionalOnMissingBean(SharedStateStore.class)
@@ -80,7 +105,7 @@ public final class RedisLocksAutoConfiguration {
                     beans,
                     RedisWakeUps.class,
                     RedisRegistry.class,
-                    links -> {},
+                    links -> beans.getBean(WakeUpSubscription.class).keep(),
                     () -> new RedisJobStore(redis.dedicated(), redis.prefix));
         }
 
@@ -92,7 +117,30 @@ public final class RedisLocksAutoConfiguration {
 
         @Bean(destroyMethod = "close")
         RedisWakeUps coordinationRedisWakeUps(RedisConnections redis, LocalInstance instance) {
-            return new RedisWakeUps(redis.dedicated(), redis.prefix, instance.id());
+            return RedisWakeUps.idle(redis.dedicated(), redis.prefix, instance.id());
+        }
+
+        @Bean
+        WakeUpSubscription coordinationWakeUpSubscription(
+                RedisWakeUps wakeUps, ObjectProvider<DistributedLockManager> locks, LocalInstance instance) {
+            return new WakeUpSubscription(
+                    wakeUps::listen,
+                    wakeUps::stopListening,
+                    wakeUps.wakeUps(),
+                    SingletonSupplier.of(locks::getObject)::obtain,
+                    instance);
+        }
+
+        /** The application's factory closes the connections of Lettuce, but not the separate pool of Jedis. */
+        @Bean
+        CoordinationLifecycle coordinationRedisPoolLifecycle(RedisConnections redis, ApplicationContext context) {
+            return new CoordinationLifecycle(Phases.SOCKETS, context)
+                    .ignoreTestPauses()
+                    .onEveryStart(() -> redis.dedicated().startPool())
+                    .onPause(() -> {
+                        redis.dedicated().stopPool();
+                        return CompletableFuture.completedFuture(true);
+                    });
         }
 
         @Bean(destroyMethod = "close")

@@ -54,6 +54,7 @@ public final class SharedStatesAutoConfiguration {
         @DependsOnDatabaseInitialization
         JdbcStateStore coordinationStateStore(
                 @Qualifier("coordinationStateTableInitializer") TableInitializerBean table, DataSources dataSources) {
+            table.onFirstUse(table.target());
             return new StateDataSources(dataSources).createStore(table.target());
         }
     }

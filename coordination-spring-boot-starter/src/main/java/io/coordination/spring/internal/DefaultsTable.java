@@ -32,16 +32,19 @@ public final class DefaultsTable {
      * declared with the properties.
      */
     public static ConfigurationPropertySource selectedBy(Binder application) {
-        String version =
-                normalize(application.bind(PROPERTY.toString(), String.class).orElseGet(() -> ""));
         try {
             return new MapConfigurationPropertySource(
-                    version.equals("v2")
+                    configuredVersion(application).equals("v2")
                             ? PropertiesLoaderUtils.loadProperties(new ClassPathResource(V2_RESOURCE))
                             : Map.of());
         } catch (IOException e) {
             throw new UncheckedIOException(V2_RESOURCE + " could not be read from the jar of the starter.", e);
         }
+    }
+
+    /** Returns the value of the property, or an empty string if it is not set. */
+    public static String configuredVersion(Binder application) {
+        return normalize(application.bind(PROPERTY.toString(), String.class).orElseGet(() -> ""));
     }
 
     /** Returns whether the property may have this value. An empty value selects v1. */

@@ -55,6 +55,7 @@ public final class JobTasks {
     private final ScheduledCalls calls;
     private final StringValueResolver placeholders;
     private final @Nullable Executor ownThreads;
+    private final boolean runsMissedTicks;
     private final JobNames names = new JobNames();
 
     private record JobMethod(ScheduledMethod method, JobFinder.Job job) {}
@@ -65,19 +66,22 @@ public final class JobTasks {
             JobRegistry registry,
             ScheduledCalls calls,
             StringValueResolver placeholders) {
-        this(finders, registry, calls, placeholders, null);
+        this(finders, registry, calls, placeholders, null, false);
     }
 
     /**
      * @param ownThreads runs the jobs that name no scheduler; null to run all of them on the application's scheduler
+     * @param runsMissedTicks whether jobs run a missed tick late, if their own settings allow that
      */
     public JobTasks(
             Supplier<List<JobFinder>> finders,
             JobRegistry registry,
             ScheduledCalls calls,
             StringValueResolver placeholders,
-            @Nullable Executor ownThreads) {
+            @Nullable Executor ownThreads,
+            boolean runsMissedTicks) {
         this.ownThreads = ownThreads;
+        this.runsMissedTicks = runsMissedTicks;
         this.finders = finders;
         this.registry = registry;
         this.calls = calls;
@@ -170,8 +174,11 @@ public final class JobTasks {
         JobIdentity identity = names.acquire(lock, jobMethod.method);
         String name = identity.defaultName();
         // Jobs that share a lock wait for each other
-        JobSettings settings =
-                jobMethod.job.settings().withWaitsForLock(identity.sharesLock() && !jobMethod.job.hasMinimumHold());
+        JobSettings settings = jobMethod
+                .job
+                .settings()
+                .withWaitsForLock(identity.sharesLock() && !jobMethod.job.hasMinimumHold())
+                .withRunsMissedTick(runsMissedTicks && jobMethod.job.settings().runsMissedTick());
         JobRegistry.Registration registration = registry.add(identity, settings, schedule, initialDelay, firing -> {
             Runnable run = () -> {
                 if (!firing.endIfAlreadyClaimed()) {

@@ -2,6 +2,7 @@ package io.coordination.spring.method;
 
 import io.coordination.Internal;
 import io.coordination.causal.Subscriber;
+import io.coordination.causal.SubscriberOptions;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -34,5 +35,10 @@ public interface SubscriberRegistry {
     /** {@return whether startup fails if the transaction that a listener declares cannot also record its message} */
     default boolean hasStrictTransactions() {
         return false;
+    }
+
+    /** {@return the number of attempts for a listener that does not set it} */
+    default int defaultAttempts() {
+        return SubscriberOptions.defaults().attempts();
     }
 }

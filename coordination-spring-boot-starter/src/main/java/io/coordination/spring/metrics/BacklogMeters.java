@@ -2,10 +2,12 @@ package io.coordination.spring.metrics;
 
 import io.coordination.Internal;
 import io.coordination.durable.DurableListeners;
+import io.coordination.durable.DurableTopics;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.spring.internal.context.LimitedNames;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -64,11 +66,19 @@ public final class BacklogMeters implements SmartLifecycle {
 
     @Override
     public void start() {
-        beans.getBeanProvider(DurableListeners.class).ifUnique(listeners -> {
-            Poller started = new Poller(listeners, beans.getBean(MeterRegistry.class));
-            poller = started;
-            started.task.request();
-        });
+        UsedBeans used = UsedBeans.of(beans);
+        if (used.isUsed(DurableTopics.class)) {
+            beans.getBeanProvider(DurableListeners.class).ifUnique(this::poll);
+        } else {
+            used.whenUsed(DurableTopics.class, topics -> poll(topics.listeners()));
+        }
+    }
+
+    private void poll(DurableListeners listeners) {
+        stop();
+        Poller started = new Poller(listeners, beans.getBean(MeterRegistry.class));
+        poller = started;
+        started.task.request();
     }
 
     @Override

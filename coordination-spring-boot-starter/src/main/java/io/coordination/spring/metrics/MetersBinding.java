@@ -13,6 +13,7 @@ import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.redis.RedisWakeUps;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.state.AtomicStateManager;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,7 +23,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
- * Registers the meters of all features. Runs after all other singletons are created, because the registry and its
+ * Registers the meters of the features that are in use. Runs after all other singletons are created, because the registry and its
  * filters depend on many of them.
  *
  * @hidden
@@ -50,9 +51,9 @@ public final class MetersBinding implements SmartInitializingSingleton {
     public void afterSingletonsInstantiated() {
         MeterRegistry registry = beans.getBean(MeterRegistry.class);
         beans.getBean(LockMeters.class).bindTo(registry);
-        ifUnique(ThreadedLeaseStore.class, bean -> StoreMeters.bind(bean, registry));
-        ifUnique(RedisWakeUps.class, bean -> StoreMeters.bind(bean, registry));
-        ifUnique(
+        whenUsed(ThreadedLeaseStore.class, bean -> StoreMeters.bind(bean, registry));
+        whenUsed(RedisWakeUps.class, bean -> StoreMeters.bind(bean, registry));
+        whenUsed(
                 FenceWaits.class,
                 bean -> new Meters(registry, "coordination.fence.")
                         .counter(
@@ -61,19 +62,20 @@ public final class MetersBinding implements SmartInitializingSingleton {
                                 bean,
                                 FenceWaits::blockedCount));
         PeerLeaseStore store = beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
-        beans.getBeanProvider(PeerChannel.class).ifAvailable(channel -> {
+        whenUsed(PeerChannel.class, channel -> {
             new PeerMeters(channel, store, listedNodeIds).bindTo(registry);
-            ifUnique(UnlistedNodeMeters.class, bean -> bean.bindTo(registry, channel, listedNodeIds));
+            beans.getBeanProvider(UnlistedNodeMeters.class)
+                    .ifUnique(bean -> bean.bindTo(registry, channel, listedNodeIds));
         });
 
-        beans.getBean(OperationMeters.class).bindTo(registry);
-        ifUnique(AtomicOperationExecutor.class, bean -> new OperationGauges(executorName, bean).bindTo(registry));
-        ifUnique(DurableOperations.class, bean -> JournalMeters.bind(bean, registry));
-        ifUnique(ScheduledJobs.class, bean -> JobMeters.bind(bean, registry));
+        whenUsed(OperationMeters.class, bean -> bean.bindTo(registry));
+        whenUsed(AtomicOperationExecutor.class, bean -> new OperationGauges(executorName, bean).bindTo(registry));
+        whenUsed(DurableOperations.class, bean -> JournalMeters.bind(bean, registry));
+        whenUsed(ScheduledJobs.class, bean -> JobMeters.bind(bean, registry));
 
-        StateMeters states = beans.getBean(StateMeters.class);
-        states.bindTo(registry);
-        beans.getBeanProvider(AtomicStateManager.class).forEach(manager -> states.show(manager, registry));
+        whenUsed(StateMeters.class, states -> states.bindTo(registry));
+        beans.getBeanProvider(AtomicStateManager.class)
+                .forEach(manager -> beans.getBean(StateMeters.class).show(manager, registry));
 
         // Look up by name, because the bean's class requires optional libraries
         if (beans.containsBean(SpanningBroker.BEAN_NAME)) {
@@ -81,31 +83,31 @@ public final class MetersBinding implements SmartInitializingSingleton {
         }
 
         bindMessages(registry);
-        ifUnique(
+        whenUsed(
                 InstanceCoordinator.class,
                 bean -> beans.getBean(ElectionMeters.class).bindTo(registry, bean));
     }
 
     private void bindMessages(MeterRegistry registry) {
-        beans.getBean(MessageMeters.class).bindTo(registry);
-        ifUnique(CrossInstanceSynchronizer.class, bean -> new MessageGauges(bean, listedNodeIds).bindTo(registry));
+        whenUsed(MessageMeters.class, bean -> bean.bindTo(registry));
+        whenUsed(CrossInstanceSynchronizer.class, bean -> new MessageGauges(bean, listedNodeIds).bindTo(registry));
         Meters meters = new Meters(registry, MessageMeters.PREFIX);
         BacklogMeters backlogs = beans.getBeanProvider(BacklogMeters.class).getIfAvailable();
-        ifUnique(
+        whenUsed(
                 KeptDeadLetters.class,
                 deadLetters -> meters.gauge(
                         "dead.letters.kept",
                         "Dead letters that can be redelivered",
                         deadLetters,
                         bean -> bean.inMemory().size() + (backlogs == null ? 0 : backlogs.deadLetters())));
-        ifUnique(
+        whenUsed(
                 Outbox.class,
                 outbox -> meters.gauge(
                         "outbox", "Durable messages that not all instances have handled", outbox, Outbox::size));
     }
 
-    private <T> void ifUnique(Class<T> type, Consumer<T> bind) {
-        beans.getBeanProvider(type).ifUnique(bind);
+    private <T> void whenUsed(Class<T> type, Consumer<T> bind) {
+        UsedBeans.of(beans).whenUsed(type, bind);
     }
 
     /**

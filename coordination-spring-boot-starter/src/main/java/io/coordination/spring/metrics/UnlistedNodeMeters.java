@@ -7,6 +7,7 @@ import io.coordination.channel.PeerChannel;
 import io.coordination.discovery.Discovery;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import io.micrometer.core.instrument.Gauge;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
@@ -47,7 +47,7 @@ public final class UnlistedNodeMeters {
     /**
      * Creates the meters.
      *
-     * @param beans provides the synchronizer and the discovery, if present, when the meters are bound
+     * @param beans provides the synchronizer and the discovery, if present
      */
     public UnlistedNodeMeters(BeanFactory beans, TimeSource time, Scheduler scheduler) {
         this.beans = beans;
@@ -65,10 +65,7 @@ public final class UnlistedNodeMeters {
         private final MeterRegistry registry;
         private final PeerChannel channel;
         private final List<String> listedNodeIds;
-        private final @Nullable CrossInstanceSynchronizer synchronizer =
-                beans.getBeanProvider(CrossInstanceSynchronizer.class).getIfUnique();
-        private final @Nullable Discovery discovery =
-                beans.getBeanProvider(Discovery.class).getIfUnique();
+        private final UsedBeans used = UsedBeans.of(beans);
         private final Map<String, List<Gauge>> gaugesByTag = new HashMap<>();
         private final NodeTags tags = new NodeTags();
         private final SerialTask task =
@@ -107,10 +104,12 @@ public final class UnlistedNodeMeters {
             Meters peerMeters = new Meters(registry, PeerMeters.PREFIX).with("node", tag);
             List<Gauge> gauges =
                     new ArrayList<>(List.of(PeerMeters.registerRoundTripGauge(peerMeters, channel, nodeIdFilter)));
+            CrossInstanceSynchronizer synchronizer = used.find(CrossInstanceSynchronizer.class);
             if (synchronizer != null) {
                 gauges.add(MessageGauges.registerBehindGauge(
                         new Meters(registry, MessageMeters.PREFIX).with("node", tag), synchronizer, nodeIdFilter));
             }
+            Discovery discovery = used.find(Discovery.class);
             if (discovery != null) {
                 gauges.add(peerMeters.gauge(
                         "unreachable",

@@ -70,7 +70,7 @@ final class OperationWalk implements LifecycleEffects {
                 20 + random.nextInt(200),
                 2_000 * NANOS_PER_MILLI);
         this.scheduler = new OperationScheduler(rules);
-        this.lifecycle = new OperationLifecycle(scheduler, Duration.ofDays(1));
+        this.lifecycle = new OperationLifecycle(scheduler, Duration.ofDays(1), 0);
         this.shouldForceEnd = random.nextInt(4) == 0;
         this.invariants = new WalkInvariants(this);
     }

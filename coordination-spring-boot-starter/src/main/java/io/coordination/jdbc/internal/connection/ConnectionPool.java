@@ -12,11 +12,13 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,10 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
+    /** All pools of this process, because a checkpoint concerns the whole process. */
+    private static final Set<ConnectionPool> POOLS =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
     private final SqlCall<Connection> opener;
     private final Duration idleTimeout;
     private final SerialTask cleanup =
@@ -68,12 +74,15 @@ final class ConnectionPool implements AutoCloseable {
 
     private volatile boolean isClosed;
 
-    /**
-     * @param idleTimeout an unused connection is closed after it has been idle for between this duration and twice this duration
-     */
+    /** @param idleTimeout the time after which an unused connection is closed */
     ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout) {
         this.opener = opener;
         this.idleTimeout = idleTimeout;
+        POOLS.add(this);
+    }
+
+    static void closeAllIdle() {
+        Stream.of(POOLS.toArray(new ConnectionPool[0])).forEach(pool -> pool.closeIdle(entry -> true));
     }
 
     void add(Connection connection) {
@@ -221,8 +230,9 @@ final class ConnectionPool implements AutoCloseable {
 
     private void closeUnused() {
         closeIdle(entry -> System.nanoTime() - entry.usedAt() >= idleTimeout.toNanos());
-        if (!idleConnections.isEmpty()) {
-            cleanup.requestAfter(idleTimeout);
+        Entry oldest = idleConnections.peekLast();
+        if (oldest != null) {
+            cleanup.requestAfter(idleTimeout.minusNanos(System.nanoTime() - oldest.usedAt()));
         }
     }
 

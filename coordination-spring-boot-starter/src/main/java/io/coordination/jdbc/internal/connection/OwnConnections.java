@@ -36,7 +36,7 @@ import org.springframework.jdbc.support.JdbcUtils;
 public final class OwnConnections implements Connections, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(25);
     private static final long CHECK_INTERVAL = TimeUnit.MINUTES.toNanos(1);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
@@ -109,6 +109,11 @@ public final class OwnConnections implements Connections, AutoCloseable {
         this.table = table;
         this.setupSql = setupSql;
         this.onFallback = onFallback;
+    }
+
+    /** Closes the idle connections of all instances of this class. They open new ones when they are used again. */
+    public static void closeAllIdle() {
+        ConnectionPool.closeAllIdle();
     }
 
     /** Sets a check that runs before each use, and throws an exception while the database must not be used. */

@@ -150,10 +150,16 @@ public record JournalQueries(JournalTables tables) {
         return statistics.get(0);
     }
 
+    /** Whether a process has a lease, or has had one that has not been cleaned up. */
+    public boolean hasOwners() {
+        return !tables.query(
+                        Purpose.OTHER,
+                        dialect -> new Sql("select id from " + tables.owner + dialect.limit(1)),
+                        DurableTables::mapString)
+                .isEmpty();
+    }
+
     public Map<String, Long> countAbandoned() {
-        if (!tables.exist()) {
-            return Map.of();
-        }
         return tables
                 .query(
                         Purpose.OTHER,

@@ -64,7 +64,7 @@ public final class JournalTables {
                 purpose, Commit.MAY_BE_LOST, statements -> statements.query(sql.apply(statements.dialect), mapper));
     }
 
-    boolean exist() {
+    public boolean exist() {
         return tables.exists(database);
     }
 

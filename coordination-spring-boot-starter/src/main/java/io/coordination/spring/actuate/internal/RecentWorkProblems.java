@@ -2,16 +2,13 @@ package io.coordination.spring.actuate.internal;
 
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
-import io.coordination.durable.DurableListeners;
-import io.coordination.job.ScheduledJobs;
-import io.coordination.journal.DurableOperations;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.actuate.Diagnosis.Finding;
 import io.coordination.spring.actuate.DurableView;
-import io.coordination.spring.actuate.JobsView;
 import io.coordination.spring.actuate.JournalView;
 import io.coordination.spring.actuate.internal.WorkProblems.Found;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.time.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +21,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Lists the {@link WorkProblems} for the health indicator. Probes are frequent and must answer during an outage, so the store is read at most once in a few seconds, and a caller hardly waits for that. Thread-safe.
@@ -35,13 +31,12 @@ public final class RecentWorkProblems implements Supplier<List<Finding>> {
     private static final long MAX_WAIT_MILLIS = 250;
     private static final int MAX_JOBS = 50;
 
-    private record Views(Optional<JournalView> journal, Optional<DurableView> durable, Optional<JobsView> jobs) {}
-
     private final BeanFactory beans;
     private final TimeSource time;
     private final boolean hideData;
     private final Executor executor = Workers.onDemand("coordination-health");
-    private final Supplier<Views> views = SingletonSupplier.of(this::createViews)::obtain;
+    private final StoredWorkViews views;
+    private final UsedBeans used;
     private volatile List<Finding> stored = List.of();
 
     // Guarded by this object
@@ -52,6 +47,8 @@ public final class RecentWorkProblems implements Supplier<List<Finding>> {
         this.beans = beans;
         this.time = time;
         this.hideData = hideData;
+        this.used = UsedBeans.of(beans);
+        this.views = new StoredWorkViews(used, time, hideData);
     }
 
     @Override
@@ -60,7 +57,7 @@ public final class RecentWorkProblems implements Supplier<List<Finding>> {
                 .handle((done, failure) -> true)
                 .completeOnTimeout(false, MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
-        List<DeadLetter> letters = beans.getBeanProvider(KeptDeadLetters.class).stream()
+        List<DeadLetter> letters = used.findAll(KeptDeadLetters.class).stream()
                 .flatMap(kept -> kept.inMemory().stream())
                 .toList();
         return Stream.concat(
@@ -84,30 +81,18 @@ public final class RecentWorkProblems implements Supplier<List<Finding>> {
         }
     }
 
-    private Views createViews() {
-        return new Views(
-                find(DurableOperations.class).map(operations -> new JournalView(operations, time, hideData)),
-                find(DurableListeners.class).map(listeners -> new DurableView(listeners, time, hideData)),
-                find(ScheduledJobs.class).map(jobs -> new JobsView(jobs, time, hideData)));
-    }
-
-    private <T> Optional<T> find(Class<T> type) {
-        return Optional.ofNullable(beans.getBeanProvider(type).getIfUnique());
-    }
-
     private List<Finding> read() {
         List<Finding> findings = new ArrayList<>();
         Consumer<Found<?>> add = found -> findings.add(found.finding());
-        views.get()
-                .journal()
+        views.journal()
                 .map(JournalView::report)
                 .ifPresent(report -> WorkProblems.stuckOperations(report).forEach(add));
-        views.get().durable().map(DurableView::report).ifPresent(report -> {
+        views.durable().map(DurableView::report).ifPresent(report -> {
             WorkProblems.backlogs(report).forEach(add);
             WorkProblems.storedDeadLetters(report).forEach(add);
             WorkProblems.retiredListeners(report).forEach(add);
         });
-        views.get().jobs().map(jobs -> jobs.summary("", MAX_JOBS)).ifPresent(report -> {
+        views.jobs().map(jobs -> jobs.summary("", MAX_JOBS)).ifPresent(report -> {
             Optional.ofNullable(report.warning())
                     .ifPresent(warning -> findings.add(WorkProblems.unsharedJobs(List.of(node()), warning)));
             report.jobs().forEach(job -> WorkProblems.job(job).ifPresent(findings::add));

@@ -45,6 +45,7 @@ public final class ProgrammaticJobs implements JobScheduler {
     private final Supplier<DistributedLockManager> locks;
     private final Function<String, LockOptions> optionsByName;
     private final Executor threads;
+    private final boolean runsMissedTicks;
     private final ReentrantLock lock = new ReentrantLock();
 
     // Guarded by the lock
@@ -57,7 +58,9 @@ public final class ProgrammaticJobs implements JobScheduler {
             ScheduledCalls calls,
             Supplier<DistributedLockManager> locks,
             Function<String, LockOptions> optionsByName,
-            Executor threads) {
+            Executor threads,
+            boolean runsMissedTicks) {
+        this.runsMissedTicks = runsMissedTicks;
         this.registry = registry;
         this.calls = calls;
         this.locks = locks;
@@ -158,7 +161,8 @@ public final class ProgrammaticJobs implements JobScheduler {
                 schedule = toSchedule(definition.trigger());
                 settings = JobSettings.of(options.lease())
                         .withRetriesAfterCrash(definition.retriesAfterCrash())
-                        .withCatchUp(definition.catchUp());
+                        .withCatchUp(Objects.requireNonNullElse(definition.catchUp(), 0))
+                        .withRunsMissedTick(runsMissedTicks && definition.catchUp() == null);
             } catch (IllegalArgumentException invalid) {
                 throw new IllegalArgumentException(
                         "The job \"" + LogText.of(definition.name()) + "\" is invalid: " + invalid.getMessage(),

@@ -13,23 +13,25 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
  * Reports the open operations in the journal, if this application has no durable operation and so does not recover
- * any. That happens after a return to an earlier version. The checks become rarer, until they are 15 minutes apart.
+ * any. That happens after a return to an earlier version. The checks become rarer, until they are 15 minutes apart. A journal that no process uses is checked once an hour.
  */
 public final class AbandonedOperations {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    private static final Duration FIRST_DELAY = Duration.ofSeconds(4);
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(2);
+    private static final Duration UNUSED_JOURNAL_DELAY = Duration.ofHours(1);
     private static final Duration MAX_DELAY = Duration.ofMinutes(15);
 
     /** An instance that has the operations takes them over within this time. */
     private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(2);
 
-    private final Supplier<Map<String, Long>> query;
+    private final Supplier<@Nullable Map<String, Long>> query;
     private final BooleanSupplier hasDurableOperations;
     private final SerialTask task;
 
@@ -37,9 +39,9 @@ public final class AbandonedOperations {
     private Duration delay = FIRST_DELAY;
     private Set<String> unconfirmedNames = Set.of();
 
-    /** @param query counts the open operations without a live owner, by name; may block and throw */
+    /** @param query counts the open operations without a live owner, by name, or returns null if no process uses the journal; may block and throw */
     public AbandonedOperations(
-            Supplier<Map<String, Long>> query,
+            Supplier<@Nullable Map<String, Long>> query,
             BooleanSupplier hasDurableOperations,
             TimeSource time,
             Scheduler scheduler) {
@@ -68,7 +70,12 @@ public final class AbandonedOperations {
         if (hasDurableOperations.getAsBoolean()) {
             return;
         }
-        Map<String, Long> counts = new TreeMap<>(read());
+        Map<String, Long> found = read();
+        if (found == null) {
+            task.requestAfter(UNUSED_JOURNAL_DELAY);
+            return;
+        }
+        Map<String, Long> counts = new TreeMap<>(found);
         if (unconfirmedNames.isEmpty() && !counts.isEmpty()) {
             unconfirmedNames = counts.keySet();
             task.requestAfter(CONFIRMATION_DELAY);
@@ -87,7 +94,7 @@ public final class AbandonedOperations {
         delay = Collections.min(List.of(delay.multipliedBy(3).dividedBy(2), MAX_DELAY));
     }
 
-    private Map<String, Long> read() {
+    private @Nullable Map<String, Long> read() {
         try {
             return query.get();
         } catch (RuntimeException failure) {

@@ -128,7 +128,7 @@ public final class StrictBindHandlerAdvisor implements ConfigurationPropertiesBi
                         null,
                         null,
                         null)
-                .bindOrCreate(PropertyNames.ROOT, target, handler);
+                .bindOrCreate(PropertyNames.ROOT, target, new AutomaticStore(handler, beans));
     }
 
     /**

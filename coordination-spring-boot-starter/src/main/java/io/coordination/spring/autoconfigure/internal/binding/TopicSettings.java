@@ -14,6 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.Environment;
 
 /**
@@ -30,13 +34,28 @@ public final class TopicSettings {
 
     private final Map<String, Topic> topics;
     private final Set<String> durableTopics;
+    private final EnvironmentVariables variables;
     private final VariableNames variableNames;
+    private final Environment environment;
     private final Set<String> warnedEntries = ConcurrentHashMap.newKeySet();
 
     public TopicSettings(MessageProperties properties, Environment environment) {
         topics = properties.topics();
         durableTopics = properties.durableTopics();
-        variableNames = EnvironmentVariables.of(environment).names(NamedSection.TOPICS);
+        this.environment = environment;
+        variables = EnvironmentVariables.of(environment);
+        variableNames = variables.names(NamedSection.TOPICS);
+    }
+
+    /** Returns the keys of the entries that set {@code publish}. The bound properties do not tell {@code now} from a missing value. */
+    public List<String> entriesWithPublish() {
+        Binder binder = new Binder(variables.sources(), new PropertySourcesPlaceholdersResolver(environment));
+        return variables.entries(NamedSection.TOPICS).stream()
+                .filter(entry -> !binder.bind(entry.append("publish"), Bindable.of(String.class))
+                        .orElseGet(() -> "")
+                        .isBlank())
+                .map(entry -> entry.getLastElement(ConfigurationPropertyName.Form.ORIGINAL))
+                .toList();
     }
 
     /** Returns the subscriber with the configured topic settings applied. */

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,8 +75,12 @@ record HostNames(String host, String cluster) {
         return host.toLowerCase(Locale.ROOT).matches("localhost(\\.localdomain)?");
     }
 
-    /** Returns the name for a number without locking it. */
-    NodeName unlockedName(int number) {
+    /** Returns a name that needs no lock or reservation. */
+    NodeName randomName() {
+        return unlockedName(ThreadLocalRandom.current().nextInt(100_000_000, 1_000_000_000));
+    }
+
+    private NodeName unlockedName(int number) {
         return new NodeName(number == 1 ? host : host + "." + number, null);
     }
 

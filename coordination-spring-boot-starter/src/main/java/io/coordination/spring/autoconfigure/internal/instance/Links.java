@@ -1,9 +1,11 @@
 package io.coordination.spring.autoconfigure.internal.instance;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.channel.Channel;
 import io.coordination.channel.LinkException;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.Secret;
+import io.coordination.discovery.Discovery;
 import io.coordination.discovery.LinkSecurity;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
@@ -17,10 +19,12 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
@@ -95,10 +99,42 @@ public final class Links {
      */
     public static CoordinationLifecycle createLifecycle(ApplicationContext context, Runnable open) {
         return new CoordinationLifecycle(Phases.PEERS, context).onFirstStart(() -> {
+            context.getBeanProvider(PeerChannel.class).forEach(Objects::requireNonNull);
             context.getBeanProvider(CrossInstanceSynchronizer.class).forEach(Objects::requireNonNull);
             context.getBeanProvider(InstanceCoordinator.class).forEach(Objects::requireNonNull);
             open.run();
         });
+    }
+
+    /** Creates a lifecycle that closes the links and the port while the context is stopped, as a checkpoint requires. */
+    public static CoordinationLifecycle createPortLifecycle(
+            ApplicationContext context, ObjectProvider<PeerChannel> channel) {
+        return new CoordinationLifecycle(Phases.SOCKETS, context)
+                .ignoreTestPauses()
+                .onEveryStart(() -> channel.ifAvailable(PeerChannel::resume))
+                .onPause(() -> {
+                    channel.ifAvailable(PeerChannel::suspend);
+                    return CompletableFuture.completedFuture(true);
+                });
+    }
+
+    /** Returns the channel without making the links open, as a lookup of its bean does. Returns null if there is none. */
+    public static @Nullable Channel findChannel(BeanFactory beans) {
+        Discovery discovery = beans.getBeanProvider(Discovery.class).getIfUnique();
+        return discovery != null
+                ? discovery.channel()
+                : beans.getBeanProvider(Channel.class).getIfUnique();
+    }
+
+    /** Checks the settings that would otherwise fail only when the links open. */
+    public static void validate(Peers peers, ObjectProvider<SslBundles> bundles) {
+        String name = peers.ssl().bundle();
+        if (StringUtils.hasText(name)) {
+            bundles.getObject().getBundle(name);
+        }
+        if (peers.direct()) {
+            address(peers);
+        }
     }
 
     /**

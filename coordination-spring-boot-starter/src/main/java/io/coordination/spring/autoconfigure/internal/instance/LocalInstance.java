@@ -5,6 +5,7 @@ import io.coordination.peer.DataDirectory;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -42,14 +43,15 @@ public record LocalInstance(
             CoordinationProperties properties,
             Environment environment,
             TimeSource time,
-            Supplier<@Nullable NodeIdClaim> claimSupplier) {
+            Supplier<@Nullable NodeIdClaim> claimSupplier,
+            StartGate links) {
         String cluster = ClusterName.of(properties, environment);
         String path = properties.peers().dataDirectory();
         // A data directory is tied to one node id
         boolean hasDefaultName = properties.nodeId() == null && path == null;
         NodeIdClaim claim = hasDefaultName ? claimSupplier.get() : null;
         NodeName name = claim != null || hasDefaultName && properties.isDiscoveryEnabled()
-                ? acquireDefaultName(new HostNames(properties.effectiveNodeId(), cluster), claim)
+                ? acquireDefaultName(new HostNames(properties.effectiveNodeId(), cluster), claim, links)
                 : new NodeName(properties.effectiveNodeId(), null);
         DataDirectory directory = StringUtils.hasText(path)
                 ? new DataDirectory(Path.of(path), name.name(), Workers.onDemand("coordination-data"))
@@ -60,7 +62,11 @@ public record LocalInstance(
         return new LocalInstance(id, cluster, time, new HybridClock(), new SystemScheduler(time), directory, name);
     }
 
-    private static NodeName acquireDefaultName(HostNames names, @Nullable NodeIdClaim claim) {
+    /** An instance that may link later reserves nothing in the store, so its name must be unique by itself. */
+    private static NodeName acquireDefaultName(HostNames names, @Nullable NodeIdClaim claim, StartGate links) {
+        if (!links.isOpen()) {
+            return names.randomName();
+        }
         return claim == null ? names.acquireLowest(name -> true) : claim.acquire(names);
     }
 

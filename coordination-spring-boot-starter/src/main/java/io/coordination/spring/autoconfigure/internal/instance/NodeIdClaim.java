@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,7 +54,7 @@ public final class NodeIdClaim implements AutoCloseable {
             failure = unavailable;
             // A node id cannot change later, so if a collision is likely, working links matter more than a stable name
             return search.isHostNameShared() || names.isLocalhost()
-                    ? names.unlockedName(ThreadLocalRandom.current().nextInt(100_000_000, 1_000_000_000))
+                    ? names.randomName()
                     : names.acquireLowest(name -> true);
         }
     }

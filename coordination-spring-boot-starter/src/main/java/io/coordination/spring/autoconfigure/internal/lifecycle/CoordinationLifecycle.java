@@ -26,6 +26,8 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
     private Supplier<? extends CompletionStage<?>> pauseAction = () -> CompletableFuture.completedFuture(null);
     private Supplier<? extends CompletionStage<?>> closeAction = pauseAction;
 
+    private StartGate gate = new StartGate();
+    private final Runnable start = this::startComponent;
     private boolean hasStarted;
     private Runnable closingAction = () -> {};
 
@@ -35,9 +37,27 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
     private volatile boolean running;
     private volatile boolean closing;
 
+    /** Unlike {@link #running}, false while the gate holds back the start. */
+    private volatile boolean isComponentRunning;
+
+    private boolean isPauseable = true;
+
     public CoordinationLifecycle(int phase, ApplicationContext context) {
         this.phase = phase;
         this.context = context;
+        gate.open();
+    }
+
+    /** Holds back the start until the gate opens. A component that has not started is not stopped either. */
+    public CoordinationLifecycle behind(StartGate value) {
+        gate = value;
+        return this;
+    }
+
+    /** Keeps the component running while Spring pauses a cached test context. Only a stop of the context pauses it. */
+    public CoordinationLifecycle ignoreTestPauses() {
+        isPauseable = false;
+        return this;
     }
 
     public CoordinationLifecycle onFirstStart(Runnable action) {
@@ -80,13 +100,20 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
         // Child contexts, such as the management context, propagate their events to this context
         if (event.getApplicationContext().equals(context)) {
             closing = true;
-            closingAction.run();
+            if (isComponentRunning) {
+                closingAction.run();
+            }
         }
     }
 
     @Override
     public void start() {
         running = true;
+        gate.pass(start);
+    }
+
+    private void startComponent() {
+        isComponentRunning = true;
         if (!hasStarted) {
             hasStarted = true;
             firstStartAction.run();
@@ -98,12 +125,12 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
     /** Evaluates the condition of {@link #keepAliveIf} again. May be called from any thread. */
     public void updateKeepAlive() {
         synchronized (this) {
-            if (running && keepAliveThread == null && keepAliveCondition.getAsBoolean()) {
+            if (isComponentRunning && keepAliveThread == null && keepAliveCondition.getAsBoolean()) {
                 keepAliveThread =
                         Workers.newThread("coordination-keep-alive", CoordinationLifecycle::sleepUntilInterrupted);
                 keepAliveThread.setDaemon(false);
                 keepAliveThread.start();
-            } else if (!running && keepAliveThread != null) {
+            } else if (!isComponentRunning && keepAliveThread != null) {
                 keepAliveThread.interrupt();
                 keepAliveThread = null;
             }
@@ -120,7 +147,13 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
 
     @Override
     public void stop(Runnable callback) {
+        gate.withdraw(start);
         running = false;
+        if (!isComponentRunning) {
+            callback.run();
+            return;
+        }
+        isComponentRunning = false;
         updateKeepAlive();
         var unused = (closing ? closeAction : pauseAction).get().whenComplete((done, failure) -> callback.run());
     }
@@ -133,6 +166,11 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
     @Override
     public boolean isRunning() {
         return running;
+    }
+
+    @Override
+    public boolean isPauseable() {
+        return isPauseable;
     }
 
     @Override

@@ -56,5 +56,11 @@ public final class Phases {
 
     public static final int PEERS = LOCKS - 1024;
 
+    /** Receivers of messages register before the links open. */
+    public static final int RECEIVERS = PEERS - 1;
+
+    /** A stopped context closes its port and its connections last, and opens them first. */
+    public static final int SOCKETS = PEERS - 2;
+
     private Phases() {}
 }

@@ -3,9 +3,11 @@ package io.coordination.spring.autoconfigure.internal.messages;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.Subscriber;
+import io.coordination.causal.SubscriberOptions;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.durable.OncePerApplication;
 import io.coordination.spring.autoconfigure.internal.binding.TopicSettings;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.method.SubscriberRegistry;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ public final class MessageSubscribers implements SubscriberRegistry {
     private final SubscriberTypes types;
     private final List<Subscriber<?>> subscribers = new ArrayList<>();
     private volatile @Nullable CrossInstanceSynchronizer startedSynchronizer;
+    private volatile boolean startsOnFirstUse;
     private volatile CompletableFuture<Boolean> joined = CompletableFuture.completedFuture(true);
 
     public MessageSubscribers(
@@ -65,6 +68,11 @@ public final class MessageSubscribers implements SubscriberRegistry {
     }
 
     @Override
+    public int defaultAttempts() {
+        return onceRequirements.properties().attempts();
+    }
+
+    @Override
     public boolean hasStrictTransactions() {
         return onceRequirements.properties().strictTransactions();
     }
@@ -81,6 +89,12 @@ public final class MessageSubscribers implements SubscriberRegistry {
                 joined.complete(true);
             }
         });
+    }
+
+    /** Returns a synchronizer that opens the gate. Its start then lasts until it has joined, so that a shutdown does not lose its first messages. */
+    public CrossInstanceSynchronizer startOnFirstUse(CrossInstanceSynchronizer synchronizer, StartGate links) {
+        startsOnFirstUse = true;
+        return new OnDemandSynchronizer(synchronizer, links, () -> startedSynchronizer == null || !joined.isDone());
     }
 
     public boolean hasSubscribers() {
@@ -110,7 +124,7 @@ public final class MessageSubscribers implements SubscriberRegistry {
             synchronizer.start();
             startedSynchronizer = synchronizer;
         }
-        if (hasSubscribers()
+        if ((hasSubscribers() || startsOnFirstUse)
                 && !joined.completeOnTimeout(false, JOIN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .join()) {
             log.warn(
@@ -135,7 +149,11 @@ public final class MessageSubscribers implements SubscriberRegistry {
         if (problem != null) {
             throw new IllegalStateException("The subscriber \"" + subscriber.name() + "\" cannot start: " + problem);
         }
-        subscribers.add(subscriber);
+        SubscriberOptions options = subscriber.options();
+        subscribers.add(
+                options.equals(SubscriberOptions.defaults())
+                        ? subscriber.withOptions(options.withAttempts(defaultAttempts()))
+                        : subscriber);
     }
 
     public CompletionStage<@Nullable Void> finish() {

@@ -1,7 +1,7 @@
 package io.coordination.spring.autoconfigure.internal.startup;
 
 /**
- * The names of the Spring Boot auto-configurations that must be applied before ours. Spring Boot 4 moved each of them
+ * The names of the Spring Boot auto-configurations whose order matters to ours. Spring Boot 4 moved each of them
  * to a different package.
  */
 public final class BootAutoConfigurationNames {
@@ -28,6 +28,11 @@ public final class BootAutoConfigurationNames {
             "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration";
     public static final String COMPOSITE_REGISTRY_4 =
             "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration";
+
+    public static final String WEBFLUX_ERRORS_3 =
+            "org.springframework.boot.autoconfigure.web.reactive.error.ErrorWebFluxAutoConfiguration";
+    public static final String WEBFLUX_ERRORS_4 =
+            "org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConfiguration";
 
     private BootAutoConfigurationNames() {}
 }

@@ -11,7 +11,7 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Rejects an unsupported Spring Boot version before any auto-configuration is loaded. Must use only types that also
+ * Rejects an unsupported Spring Boot version, and warns about mixed versions, before any auto-configuration is loaded. Must use only types that also
  * exist in Spring Boot 2.
  */
 final class BootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
@@ -26,6 +26,7 @@ final class BootVersionCheck implements ApplicationContextInitializer<Configurab
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         check(SpringBootVersion.getVersion());
+        SpringVersions.findMix(context.getClassLoader()).ifPresent(log::warn);
     }
 
     /** An unknown version is accepted, because repackaging an application can remove the version information. */

@@ -6,6 +6,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -30,8 +31,8 @@ public @interface ConditionalOnSetting {
 
     String name();
 
-    /** The expected value. By default, any value other than false matches. */
-    String havingValue() default "";
+    /** The values that match. By default, any value other than false matches. */
+    String[] havingValue() default {};
 
     boolean matchIfMissing() default false;
 
@@ -50,9 +51,9 @@ public @interface ConditionalOnSetting {
                 return new ConditionOutcome(setting.matchIfMissing(), setting.name() + " is not set");
             }
             return new ConditionOutcome(
-                    setting.havingValue().isEmpty()
+                    setting.havingValue().length == 0
                             ? !FALSE_VALUES.contains(value)
-                            : value.equals(setting.havingValue()),
+                            : List.of(setting.havingValue()).contains(value),
                     setting.name() + " is " + value);
         }
 
@@ -60,7 +61,8 @@ public @interface ConditionalOnSetting {
             return FALSE_VALUES.contains(valueOf(name, environment));
         }
 
-        private static String valueOf(String name, Environment environment) {
+        /** Returns the value in lower case, or an empty string if there is none. */
+        public static String valueOf(String name, Environment environment) {
             Binder application = Binder.get(environment);
             String value = valueOf(name, application);
             return value.isEmpty() ? valueOf(name, new Binder(DefaultsTable.selectedBy(application))) : value;

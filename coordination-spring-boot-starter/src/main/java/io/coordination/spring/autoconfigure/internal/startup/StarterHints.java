@@ -31,6 +31,7 @@ public final class StarterHints implements RuntimeHintsRegistrar {
             "kotlin.reflect.full.KCallables",
             "kotlinx.coroutines.reactor.MonoKt",
             "net.javacrumbs.shedlock.core.LockProvider",
+            "net.javacrumbs.shedlock.spring.annotation.SchedulerLock",
             "org.hibernate.Session",
             "org.postgresql.PGConnection",
             "org.springframework.boot.jdbc.DataSourceBuilder",

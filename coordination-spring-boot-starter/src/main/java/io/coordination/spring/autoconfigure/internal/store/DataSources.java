@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure.internal.store;
 
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import io.coordination.jdbc.internal.schema.Feature;
@@ -47,6 +48,7 @@ public final class DataSources implements AutoCloseable {
     public final String application;
 
     private final String journalTable;
+    private final boolean isOnDemand;
     private final ListableBeanFactory beans;
     private final SingletonSupplier<DataSource> r2dbcFallback;
     private final Map<DataSource, TableInitializer> initializers = new ConcurrentHashMap<>();
@@ -55,6 +57,7 @@ public final class DataSources implements AutoCloseable {
 
     public DataSources(CoordinationProperties properties, Environment environment, ListableBeanFactory beans) {
         this.jdbc = properties.jdbc();
+        this.isOnDemand = properties.onDemand();
         this.journalTable = properties.operations().durable().table();
         this.application = Objects.requireNonNullElseGet(
                 jdbc.application(), () -> environment.getProperty("spring.application.name", ""));
@@ -176,7 +179,26 @@ public final class DataSources implements AutoCloseable {
         return true;
     }
 
-    /** Creates tables, and only logs a failure: the application may be allowed to create tables only in the lock database, and may not need them in the given data source. */
+    /** Whether the tables are created only when their feature is used, although the feature is always available. */
+    boolean isCreatedOnUse(Feature feature) {
+        return isOnDemand && (feature == Feature.STATE || feature == Feature.INBOX);
+    }
+
+    /**
+     * Checks the tables if {@code require-tables} asks for that. A database that does not respond passes, and so does a router, whose tenants may have the tables.
+     *
+     * @throws InvalidConfigurationPropertyValueException if they cannot be used
+     */
+    public void requireTables(Feature feature, DataSource dataSource) {
+        if (jdbc.requireTables() && !KnownDataSources.isRouted(dataSource)) {
+            TableSet tables = tables(feature);
+            initializer(dataSource)
+                    .require(tables, () -> tables.require(tables.check(tables.in(dataSource, DATABASE_TIMEOUT)), ""));
+        }
+    }
+
+    /**
+     * Creates tables, and only logs a failure: the application may be allowed to create tables only in the lock database, and may not need them in the given data source. */
     void tryCreateTables(Feature feature, DataSource dataSource) {
         try {
             createTables(feature, dataSource);

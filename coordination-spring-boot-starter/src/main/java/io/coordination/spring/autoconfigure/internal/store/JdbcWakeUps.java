@@ -4,10 +4,14 @@ import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.jdbc.PostgresWakeUps;
 import io.coordination.jdbc.internal.dialect.DatabaseProduct;
+import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.WakeUps;
+import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +33,18 @@ public record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgr
             return new JdbcWakeUps(SharedWakeUps.over(channel, self), null, mayBePostgres);
         }
         if (mayBePostgres && DatabaseProduct.hasNotificationDriver()) {
-            PostgresWakeUps postgres = new PostgresWakeUps(
-                    connections.dataSource(), connections.dataSource(), self, DataSources.DATABASE_TIMEOUT);
+            PostgresWakeUps postgres =
+                    PostgresWakeUps.idle(connections.dataSource(), self, DataSources.DATABASE_TIMEOUT);
             return new JdbcWakeUps(postgres.wakeUps(), postgres, true);
         }
         return new JdbcWakeUps(SharedWakeUps.partial(self), null, mayBePostgres);
+    }
+
+    /** Other transports need no connection, so their subscription does nothing. */
+    public WakeUpSubscription createSubscription(Supplier<DistributedLockManager> locks, LocalInstance instance) {
+        return postgres == null
+                ? new WakeUpSubscription(CompletableFuture::new, () -> {}, shared, locks, instance)
+                : new WakeUpSubscription(postgres::listen, postgres::close, shared, locks, instance);
     }
 
     public void useDiscoveredLinks(Channel links) {

@@ -36,6 +36,18 @@ public final class TableInitializerBean extends DataSourceScriptDatabaseInitiali
 
     @Override
     public boolean initializeDatabase() {
-        return databases.createTables(feature, target);
+        return !databases.isCreatedOnUse(feature) && databases.createTables(feature, target);
+    }
+
+    /**
+     * Creates and checks the tables, if that was left until the feature is used.
+     *
+     * @param needed the database in which the feature cannot work without them
+     */
+    public void onFirstUse(DataSource needed) {
+        if (databases.isCreatedOnUse(feature)) {
+            databases.createTables(feature, target);
+            databases.requireTables(feature, needed);
+        }
     }
 }

@@ -1,20 +1,26 @@
 package io.coordination.spring.method.internal.advice;
 
+import io.coordination.annotation.AtomicOperation;
 import io.coordination.spring.method.internal.lock.BlockingCall;
 import io.coordination.spring.method.internal.lock.DeclaredLock;
 import io.coordination.spring.method.internal.lock.JobMethod;
 import io.coordination.spring.method.internal.lock.LeaderMethod;
 import io.coordination.spring.method.internal.lock.LockedMethod;
+import io.coordination.spring.method.internal.mistake.SelfInvocations;
 import io.coordination.spring.method.internal.operation.BlockingOperation;
 import io.coordination.spring.method.internal.operation.OperationGraph;
 import io.coordination.spring.method.internal.operation.OperationMethod;
+import io.coordination.spring.method.internal.operation.RollbackMethod;
 import io.coordination.spring.method.internal.reactive.FluxOperation;
 import io.coordination.spring.method.internal.reactive.MonoOperation;
 import io.coordination.spring.method.internal.reactive.ReactiveCall;
 import io.coordination.spring.method.internal.reactive.ReactiveJob;
 import io.coordination.spring.method.internal.transaction.RunningTransaction;
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
  * The parsed annotations of a method. A component is null if its annotation is missing or invalid.
@@ -35,6 +41,22 @@ public record AnnotatedMethod(
 
     boolean isFenced() {
         return declaredLocks().stream().anyMatch(declared -> declared.options().fenced());
+    }
+
+    SelfInvocations.Annotations summarize(Method method, Class<?> targetClass) {
+        AtomicOperation annotation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
+        return new SelfInvocations.Annotations(
+                declaredLocks().stream()
+                        .map(declared -> declared.name() + "\n"
+                                + (declared.key() == null
+                                        ? ""
+                                        : declared.key().expression().toStringAST()))
+                        .collect(Collectors.toSet()),
+                leader == null ? null : leader.group(),
+                operation != null,
+                annotation == null
+                        ? List.of()
+                        : new RollbackMethod.Finder(annotation.rollback(), method, targetClass).candidates());
     }
 
     /** Chooses how to run calls, based on the annotations and the method's return type. */

@@ -3,6 +3,7 @@ package io.coordination.spring.method.internal.advice;
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.internal.StarterBeans;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.method.InvalidAnnotationException;
 import io.coordination.spring.method.LockNameListener;
@@ -15,11 +16,16 @@ import io.coordination.spring.method.internal.declaration.Signatures;
 import io.coordination.spring.method.internal.listener.ListenerMethods;
 import io.coordination.spring.method.internal.lock.DeclaredLock;
 import io.coordination.spring.method.internal.lock.PermitCountValidator;
+import io.coordination.spring.method.internal.mistake.InactiveAnnotations;
+import io.coordination.spring.method.internal.mistake.SelfInvocations;
 import io.coordination.spring.method.internal.operation.DurableMethod;
 import io.coordination.spring.method.internal.operation.OperationGraph;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +55,7 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
     private final PermitCountValidator permitValidator = new PermitCountValidator();
     private final OperationGraph operationGraph = new OperationGraph();
     private final List<String> annotatedBeans = new ArrayList<>();
+    private final Set<Class<?>> inspectedTypes = new HashSet<>();
     private final Set<String> lockNames = new TreeSet<>();
     private final List<String> problems = new ArrayList<>();
 
@@ -85,6 +92,7 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
                             lockNames.forEach(name -> listener.lockNamed(name, permitValidator.permitsFor(name))));
         }
         listeners.register();
+        InactiveAnnotations.warnIfShedLockIsNotEnabled(beans);
         configuredLocks.names().keySet().stream()
                 .filter(name -> lockNames.stream()
                         .map(configuredLocks.variables()::entryFor)
@@ -94,14 +102,13 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
                         name));
     }
 
-    /** Operations look up their executor on the first call, which is too late to report an ambiguous executor. */
+    /** Operations look up their executor on the first call, which is too late to create it, or to report an ambiguous one. */
     private void checkExecutors() {
         if (operationGraph.firstLocation() == null) {
             return;
         }
         String[] executors = beans.getBeanNamesForType(AtomicOperationExecutor.class, true, false);
-        if (executors.length > 1
-                && beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() == null) {
+        if (beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() == null && executors.length > 1) {
             problems.add(operationGraph.firstLocation()
                     + ": cannot determine the executor for this and all other annotated operations, because"
                     + " there are several beans: " + String.join(", ", executors) + ". Mark one of them as @Primary.");
@@ -111,7 +118,8 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
     private @Nullable Class<?> resolveBeanClass(String beanName) {
         // For scoped beans, the lock is applied to the target bean, not to the scoped proxy
         if (beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(beanName))
-                || beanName.startsWith("org.springframework.")) {
+                || beanName.startsWith("org.springframework.")
+                || StarterBeans.contains(beans, beanName)) {
             return null;
         }
         Class<?> type;
@@ -136,6 +144,7 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
             return;
         }
         annotatedBeans.add(beanName);
+        Map<Method, SelfInvocations.Annotations> intercepted = new HashMap<>();
         for (Method method : methods) {
             String location = "bean \"" + beanName + "\", " + MethodNames.describe(method, type);
             List<String> methodProblems = new ArrayList<>();
@@ -150,6 +159,10 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
                     permitValidator.check(lock.name(), lock.options().permits(), location, methodProblems);
                     warnIfKeyMissing(lock, method, location);
                 }
+                if (methodProblems.isEmpty()) {
+                    intercepted.put(method, annotated.summarize(method, type));
+                }
+                InactiveAnnotations.warnIfNotScheduled(method, location, beans);
                 annotatedMethods.validateFencing(annotated, type, methodProblems);
                 defaultNames.check(annotated, method, beanName, location, methodProblems);
                 DurableMethod durable = annotated.operation() == null
@@ -166,6 +179,9 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
                 listeners.read(beanName, type, method, location, methodProblems);
             }
             methodProblems.forEach(problem -> problems.add(location + ": " + problem));
+        }
+        if (!intercepted.isEmpty() && inspectedTypes.add(type)) {
+            SelfInvocations.warn(type, intercepted);
         }
     }
 

@@ -2,12 +2,12 @@ package io.coordination.spring.method.internal.declaration;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
@@ -64,10 +64,11 @@ public final class ExplicitAttributesReader extends ClassVisitor {
             if (file != null) {
                 new ClassReader(file).accept(this, ClassReader.SKIP_CODE);
             }
-            return names;
-        } catch (IOException failure) {
-            throw new UncheckedIOException("The class file of " + type.getName() + " could not be read.", failure);
+        } catch (IOException | RuntimeException failure) {
+            LoggerFactory.getLogger(ExplicitAttributesReader.class)
+                    .debug("The class file of {} could not be read", type.getName(), failure);
         }
+        return names;
     }
 
     @Override

@@ -171,9 +171,12 @@ public final class ListenerMethods {
         if (explicitAttributes.contains("concurrency") || declared.concurrency() != defaults.concurrency()) {
             effectiveOptions = effectiveOptions.withConcurrency(declared.concurrency());
         }
-        return explicitAttributes.contains("attempts") || declared.attempts() != defaults.attempts()
-                ? effectiveOptions.withAttempts(declared.attempts())
-                : effectiveOptions;
+        return setsAttempts(declared, method) ? effectiveOptions.withAttempts(declared.attempts()) : effectiveOptions;
+    }
+
+    private static boolean setsAttempts(SubscriberOptions declared, Method method) {
+        return declared.attempts() != SubscriberOptions.defaults().attempts()
+                || ExplicitAttributesReader.of(method, CausalListener.class).contains("attempts");
     }
 
     private SubscriberOptions readOptions(
@@ -193,6 +196,12 @@ public final class ListenerMethods {
         }
         if (annotation.oncePerApplication()) {
             return oncePerApplicationOptions(options, attributes.method());
+        }
+        SubscriberRegistry registry = registry();
+        if (registry != null
+                && registry.defaultAttempts() != options.attempts()
+                && !setsAttempts(options, attributes.method())) {
+            options = options.withAttempts(registry.defaultAttempts());
         }
         if (annotation.exactlyOnce()) {
             Inbox inbox = inboxProvider.getIfUnique();

@@ -11,6 +11,7 @@ import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.job.ScheduledMethod;
 import io.coordination.spring.method.internal.advice.MethodCall;
 import io.coordination.spring.method.internal.declaration.AnnotationAttributes;
+import io.coordination.spring.method.internal.declaration.ExplicitAttributesReader;
 import io.coordination.spring.method.internal.declaration.MethodNames;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Array;
@@ -77,7 +78,14 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
         if (lock.key() != null) {
             name += " " + lock.key().evaluateKeys(new UnstartedInvocation(method));
         }
-        return new JobFinder.Job(name, settings, !lock.options().minimumHold().isZero());
+        // A job that proceeds without the store has not missed its tick
+        boolean mayRunLate = locked.onStoreFailure() != OnStoreFailure.PROCEED
+                && !ExplicitAttributesReader.of(locked.method(), SchedulerLock.class)
+                        .contains("catchUp");
+        return new JobFinder.Job(
+                name,
+                settings.withRunsMissedTick(mayRunLate),
+                !lock.options().minimumHold().isZero());
     }
 
     private record UnstartedInvocation(ScheduledMethod scheduled) implements MethodInvocation {

@@ -1,0 +1,40 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
+import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
+import io.coordination.spring.internal.web.ReactiveRefusals;
+import io.coordination.spring.internal.web.ServletRefusals;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Auto-configuration that answers refused web requests with status 409 or 503. Enabled by {@code coordination.problem-details}. */
+@AutoConfiguration(
+        beforeName = {BootAutoConfigurationNames.WEBFLUX_ERRORS_3, BootAutoConfigurationNames.WEBFLUX_ERRORS_4})
+@ConditionalOnWebApplication
+@ConditionalOnSetting(name = "coordination.problem-details")
+public final class ProblemDetailsAutoConfiguration {
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    @ConditionalOnClass(name = "org.springframework.web.servlet.HandlerExceptionResolver")
+    static class Servlet {
+
+        @Bean
+        ServletRefusals coordinationRefusals() {
+            return new ServletRefusals();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+    static class Reactive {
+
+        @Bean
+        ReactiveRefusals coordinationRefusals() {
+            return new ReactiveRefusals();
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.coordination.spring.internal.web;
+
+import io.coordination.causal.MessageRefusedException;
+import io.coordination.journal.DurableOperationException;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.operation.OperationRejectedException;
+import io.coordination.operation.OperationTimeoutException;
+import io.coordination.runtime.SanitizingLogger;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.http.HttpStatus;
+
+/** The response to a request that coordination has refused for now. Its text is constant, so it shows no key or holder. */
+enum Refusal {
+    BUSY(HttpStatus.CONFLICT, 1, "Another request is working on this resource. Try again."),
+    UNAVAILABLE(HttpStatus.SERVICE_UNAVAILABLE, 5, "The service cannot take this request now. Try again later.");
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.web");
+
+    final HttpStatus status;
+    final String retryAfterSeconds;
+    private final String detail;
+
+    Refusal(HttpStatus status, int retryAfterSeconds, String detail) {
+        this.status = status;
+        this.retryAfterSeconds = Integer.toString(retryAfterSeconds);
+        this.detail = detail;
+    }
+
+    /** Returns the problem detail of RFC 9457. The application need not have a JSON library. */
+    byte[] body() {
+        return ("{\"type\":\"about:blank\",\"title\":\"" + status.getReasonPhrase() + "\",\"status\":" + status.value()
+                        + ",\"detail\":\"" + detail + "\"}")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Logs what the response does not show. */
+    void log(Throwable failure) {
+        log.warn("A request gets the status {}: {}", status.value(), failure.toString());
+    }
+
+    /** Returns null unless the exception says that the refused work has not taken effect, and that a retry may succeed. */
+    static @Nullable Refusal of(Throwable failure) {
+        if (failure instanceof LockNotAcquiredException lock) {
+            return lock.reason() == LockNotAcquiredException.Reason.BUSY ? BUSY : UNAVAILABLE;
+        }
+        if (failure instanceof OperationRejectedException operation) {
+            return switch (operation.reason()) {
+                case DUPLICATE -> BUSY;
+                case QUEUE_FULL, EVICTED, SHUT_DOWN -> UNAVAILABLE;
+                case CYCLE, UNKNOWN_DEPENDENCY -> null;
+            };
+        }
+        if (failure instanceof OperationTimeoutException timeout) {
+            return timeout.phase() == OperationTimeoutException.Phase.QUEUED ? UNAVAILABLE : null;
+        }
+        if (failure instanceof DurableOperationException durable) {
+            return switch (durable.reason()) {
+                case UNFINISHED -> BUSY;
+                case JOURNAL_UNAVAILABLE -> UNAVAILABLE;
+                default -> null;
+            };
+        }
+        if (failure instanceof MessageRefusedException message) {
+            return switch (message.reason()) {
+                case NO_ROOM, NOT_JOINED, CLOSED -> UNAVAILABLE;
+                default -> null;
+            };
+        }
+        boolean isFromFuture = failure instanceof CompletionException || failure instanceof ExecutionException;
+        Throwable cause = isFromFuture ? failure.getCause() : null;
+        return cause == null ? null : of(cause);
+    }
+}
