@@ -57,6 +57,10 @@
 
         <!-- scripts/matrix tests the same classes on the other generations -->
         <spring-boot.version>4.1.2</spring-boot.version>
+        <!-- Gradle picks the highest version that any POM names, so it sees only these, and upgrades no application -->
+        <lowest.spring-boot.version>3.5.0</lowest.spring-boot.version>
+        <lowest.spring.version>6.2.7</lowest.spring.version>
+        <lowest.junit.version>5.12.2</lowest.junit.version>
         <archunit.version>1.5.0</archunit.version>
         <atomikos.version>6.0.0</atomikos.version>
         <!-- Same version as the one Spring Boot manages; additionalClasspathDependencies needs it spelled out -->

@@ -38,10 +38,12 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter</artifactId>
+            <version>${lowest.spring-boot.version}</version>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-autoconfigure</artifactId>
+            <version>${lowest.spring-boot.version}</version>
         </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>
@@ -51,6 +53,7 @@
             <!-- Programs written for release 0.1 may compile with it -->
             <groupId>org.springframework</groupId>
             <artifactId>spring-messaging</artifactId>
+            <version>${lowest.spring.version}</version>
         </dependency>
         <dependency>
             <!-- TLS over non-blocking sockets, for which the JDK only offers SSLEngine -->
@@ -473,6 +476,27 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Always active in Maven, and ignored by Gradle; see lowest.spring-boot.version -->
+            <id>managed-versions</id>
+            <activation>
+                <jdk>[17,)</jdk>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>org.springframework.boot</groupId>
+                    <artifactId>spring-boot-starter</artifactId>
+                </dependency>
+                <dependency>
+                    <groupId>org.springframework.boot</groupId>
+                    <artifactId>spring-boot-autoconfigure</artifactId>
+                </dependency>
+                <dependency>
+                    <groupId>org.springframework</groupId>
+                    <artifactId>spring-messaging</artifactId>
+                </dependency>
+            </dependencies>
+        </profile>
         <profile>
             <id>system</id>
             <dependencies>

@@ -15,6 +15,7 @@ data:
           exposure:
             include: health, prometheus, coordination
     coordination:
+      defaults: v2
       peers:
         members:
           shop-0: ws://shop-0.shop-peers:8090

@@ -14,6 +14,7 @@ box-office:
     box-c: http://localhost:${box-office.ports.box-c}
 
 coordination:
+  defaults: v2
   node-id: ${box}
   websocket:
     # Seat changes reach the browsers of all instances.
@@ -27,9 +28,6 @@ coordination:
       expiry:
         lease: 2s
   operations:
-    # Purchases of different seats run in parallel, while the key serializes those of one seat. This exceeds the pool
-    # size, because some purchases wait for the payment provider or a lock.
-    concurrency: 32
     durable:
       # Another instance undoes the purchase of a dead instance after this time. Half the default, so that a visitor need not wait long.
       lease: 5s

@@ -57,7 +57,7 @@ public @interface CausalListener {
     /** {@return the maximum number of independent messages that are handled concurrently; 1 for sequential handling} */
     int concurrency() default 1;
 
-    /** {@return the maximum number of delivery attempts before a message becomes a dead letter} */
+    /** {@return the maximum number of delivery attempts before a message becomes a dead letter} Unless it is written out, {@code coordination.messages.attempts} applies. */
     int attempts() default 5;
 
     /**

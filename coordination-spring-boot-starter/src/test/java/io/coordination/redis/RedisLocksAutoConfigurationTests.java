@@ -12,6 +12,7 @@ import io.coordination.lock.SharedWakeUps;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
+import io.coordination.spring.autoconfigure.internal.store.WakeUpSubscription;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -95,6 +96,7 @@ class RedisLocksAutoConfigurationTests {
         contextRunner.withBean(RedisConnectionFactory.class, client).run(context -> {
             List<Resource> received = new CopyOnWriteArrayList<>();
             context.getBean(RedisWakeUps.class).subscribe(received::add);
+            context.getBean(WakeUpSubscription.class).keep();
 
             context.getSourceApplicationContext(ConfigurableApplicationContext.class)
                     .stop();

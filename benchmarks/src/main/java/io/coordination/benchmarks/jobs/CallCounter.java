@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
  * Counts the requests on all connections by parsing the PostgreSQL or Redis wire protocol, so that no call from any
  * library is missed.
  */
-final class CallCounter implements Tap {
+public final class CallCounter implements Tap {
 
     private static final int POSTGRES_MAJOR_VERSION = 3;
 
@@ -24,11 +24,11 @@ final class CallCounter implements Tap {
     private final LongAdder statements = new LongAdder();
     private final LongAdder jobRowStatements = new LongAdder();
 
-    CallCounter(Store store) {
+    public CallCounter(Store store) {
         this.store = store;
     }
 
-    CallCounts total() {
+    public CallCounts total() {
         return new CallCounts(roundTrips.sum(), statements.sum(), jobRowStatements.sum());
     }
 

@@ -7,7 +7,7 @@ package io.coordination.benchmarks.jobs;
  * @param statements SQL statements, including {@code begin} and {@code commit}, or Redis commands and scripts
  * @param jobRowStatements the statements that read or write job rows
  */
-record CallCounts(long roundTrips, long statements, long jobRowStatements) {
+public record CallCounts(long roundTrips, long statements, long jobRowStatements) {
 
     CallCounts since(CallCounts earlier) {
         return new CallCounts(

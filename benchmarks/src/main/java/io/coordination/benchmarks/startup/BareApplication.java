@@ -3,26 +3,33 @@ package io.coordination.benchmarks.startup;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
-/** The baseline application: Actuator and one bean, without the starter. */
-@SpringBootConfiguration
+/** The application without locks. */
+@SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
+@EnableScheduling
 public class BareApplication {
 
-    public static void main(String[] args) {
-        StartupResult.run(BareApplication.class);
+    public static void main(String[] args) throws InterruptedException {
+        StartupResult.run(
+                BareApplication.class,
+                args,
+                context -> context.getBean(Orders.class).ship(1));
     }
 
     @Bean
-    BoxOffice office() {
-        return new BoxOffice();
+    Orders orders() {
+        return new Orders();
     }
 
-    /** A bean whose methods use no lock. */
-    public static class BoxOffice {
+    /** A method and a job that is almost never due. */
+    public static class Orders {
 
-        public void report() {}
+        public void ship(long id) {}
 
-        public void sell(long id) {}
+        @Scheduled(cron = "0 0 3 29 2 *")
+        public void sendInvoices() {}
     }
 }

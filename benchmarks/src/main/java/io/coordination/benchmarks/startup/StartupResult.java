@@ -1,59 +1,60 @@
 package io.coordination.benchmarks.startup;
 
+import java.io.BufferedReader;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The result of one application start, which the application's JVM prints and the measuring JVM parses.
+ * The result of one start, which the application's JVM prints and the measuring JVM parses.
  *
- * @param millis the time from the start of the JVM until the application was ready
+ * @param millis the time from the start of the JVM until the application has run its first statement
  * @param cpuMillis the CPU time of all threads until then
- * @param threads the names of the threads
+ * @param classes the classes that were loaded until then
  */
-record StartupResult(double millis, double cpuMillis, List<String> threads) {
+record StartupResult(double millis, double cpuMillis, double classes) {
 
-    @SuppressWarnings("try") // The context is declared only so that it is closed
-    static void run(Class<?> application) {
-        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(application)
-                .web(WebApplicationType.NONE)
-                .properties("spring.main.banner-mode=off", "logging.level.root=warn", "coordination.store=local")
-                .run()) {
-            long readyAt = System.currentTimeMillis();
-            long startedAt = ManagementFactory.getRuntimeMXBean().getStartTime();
-            String threads = Thread.getAllStackTraces().keySet().stream()
-                    .map(Thread::getName)
-                    .sorted()
-                    .collect(Collectors.joining(","));
-            System.out.println("ready-millis=" + (readyAt - startedAt));
-            System.out.println("cpu-millis=" + processCpuMillis());
-            System.out.println("threads=" + threads);
+    /** With this property, the application calls its method once and keeps running. */
+    static final String STAY = "stay";
+
+    private static final String PREFIX = "started ";
+
+    static void run(Class<?> application, String[] arguments, Consumer<ApplicationContext> call)
+            throws InterruptedException {
+        try (ConfigurableApplicationContext context = SpringApplication.run(application, arguments)) {
+            // Each application pays for the pool and the driver
+            context.getBean(JdbcTemplate.class).execute("select 1");
+            long millis = ManagementFactory.getRuntimeMXBean().getUptime();
+            long classes = ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
+            long cpuMillis = ProcessHandle.current()
+                    .info()
+                    .totalCpuDuration()
+                    .orElseThrow()
+                    .toMillis();
+            call.accept(context);
+            System.out.println(PREFIX + millis + " " + cpuMillis + " " + classes);
+            if (context.getEnvironment().containsProperty(STAY)) {
+                Thread.currentThread().join();
+            }
         }
     }
 
-    static StartupResult parse(String output) {
-        return new StartupResult(
-                Double.parseDouble(findValue(output, "ready-millis=")),
-                Double.parseDouble(findValue(output, "cpu-millis=")),
-                List.of(findValue(output, "threads=").split(",", -1)));
-    }
-
-    private static String findValue(String output, String key) {
-        return output.lines()
-                .filter(line -> line.startsWith(key))
-                .map(line -> line.substring(key.length()))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("No " + key + " in:\n" + output));
-    }
-
-    private static long processCpuMillis() {
-        var osBean = ManagementFactory.getOperatingSystemMXBean();
-        return osBean instanceof com.sun.management.OperatingSystemMXBean extendedOsBean
-                ? TimeUnit.NANOSECONDS.toMillis(extendedOsBean.getProcessCpuTime())
-                : 0;
+    /** Reads the output of an application up to its result. */
+    static StartupResult read(Process application) throws IOException {
+        BufferedReader output = application.inputReader(StandardCharsets.UTF_8);
+        for (String line = output.readLine(); line != null; line = output.readLine()) {
+            if (line.startsWith(PREFIX)) {
+                String[] fields = line.split(" ");
+                return new StartupResult(
+                        Double.parseDouble(fields[1]), Double.parseDouble(fields[2]), Double.parseDouble(fields[3]));
+            }
+            System.err.println(line);
+        }
+        throw new IllegalStateException("The application has ended before it started.");
     }
 }

@@ -1,87 +1,158 @@
 package io.coordination.benchmarks.startup;
 
-import io.coordination.benchmarks.report.JvmLauncher;
+import io.coordination.benchmarks.jobs.CallCounter;
+import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
-import java.io.File;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Starts an application alternately with and without the starter, each time in a new JVM. */
+/** Measures what an application with one lock and one job pays at its start and while it is idle. */
 public final class StartupSuite {
 
-    private static final String OTHER_LIBRARIES =
-            "lock4j|shedlock|modulith|db-scheduler|spring-integration|jmh|tomcat|curator|zookeeper|redisson|redis|lettuce"
-                    + "|hazelcast|resilience4j|failsafe|netty|guava|spring-data|rxjava|kryo|cache-api"
-                    + "|hibernate|spring-orm|jakarta.persistence|spring-boot-(jdbc|jpa|sql|transaction|persistence|data)";
+    private static final int IDLE_INSTANCES = 3;
+    private static final Duration SETTLING = Duration.ofSeconds(35);
+    private static final Duration IDLE_TIME = Duration.ofMinutes(1);
 
-    private StartupSuite() {}
+    private final Servers servers;
+    private final Map<Setup, List<StartupResult>> starts = new EnumMap<>(Setup.class);
 
-    /** Measures the given number of pairs of starts. */
-    public static ResultPage measure(int pairs) throws IOException, InterruptedException {
-        List<StartupResult> withoutStarter = new ArrayList<>();
-        List<StartupResult> withStarter = new ArrayList<>();
-        start(BareApplication.class);
-        start(LockedApplication.class);
-        for (int i = 0; i < pairs; i++) {
-            withoutStarter.add(start(BareApplication.class));
-            withStarter.add(start(LockedApplication.class));
+    private StartupSuite(Servers servers) {
+        this.servers = servers;
+    }
+
+    public static ResultPage measure(int rounds) throws IOException, InterruptedException {
+        ResultPage page = new ResultPage("One lock and one job");
+        page.addParagraph(
+                "An application with `spring-boot-starter-jdbc`, one locked method and one job, on PostgreSQL with 2 ms of delay."
+                        + " It has no web server and no Actuator. Each start is in a new JVM, and ends with the application's first statement."
+                        + " The setups take turns for " + rounds + " rounds, after one that creates the tables.");
+        try (Servers servers = new Servers()) {
+            StartupSuite suite = new StartupSuite(servers);
+            suite.measureStarts(rounds, page);
+            suite.measureIdleInstances(page);
         }
-        List<Double> wallTimeDifferences = new ArrayList<>();
-        List<Double> cpuTimeDifferences = new ArrayList<>();
-        for (int i = 0; i < pairs; i++) {
-            wallTimeDifferences.add(
-                    withStarter.get(i).millis() - withoutStarter.get(i).millis());
-            cpuTimeDifferences.add(
-                    withStarter.get(i).cpuMillis() - withoutStarter.get(i).cpuMillis());
-        }
-        TreeSet<String> threads = new TreeSet<>();
-        withStarter.forEach(result -> threads.addAll(result.threads()));
-        withoutStarter.forEach(result -> threads.removeAll(result.threads()));
-        ResultPage page = new ResultPage("Startup overhead of the starter");
-        page.addParagraph("An application with Actuator, one bean and no web server."
-                + " With the starter, two methods of the bean are locked."
-                + " The time is measured from the start of the JVM until the application is ready, in " + pairs
-                + " alternating pairs.");
-        page.addTable(
-                "Milliseconds",
-                List.of("", "until ready", "CPU time"),
-                List.of(
-                        row("without the starter", withoutStarter),
-                        row("with the starter", withStarter),
-                        List.of(
-                                "**difference within a pair**",
-                                Spread.of(wallTimeDifferences).format(),
-                                Spread.of(cpuTimeDifferences).format())));
-        page.addParagraph("Threads that only the application with the starter has: "
-                + (threads.isEmpty() ? "none" : threads) + ".");
         return page;
     }
 
-    private static List<String> row(String label, List<StartupResult> results) {
-        return List.of(
-                label,
-                Spread.of(results.stream().map(StartupResult::millis).toList()).format(),
-                Spread.of(results.stream().map(StartupResult::cpuMillis).toList())
-                        .format());
+    private void measureStarts(int rounds, ResultPage page) throws IOException, InterruptedException {
+        for (int round = 0; round <= rounds; round++) {
+            for (Setup setup : Setup.values()) {
+                Process application =
+                        setup.start(servers.properties(Store.POSTGRESQL, Servers.DEFAULT_DELAY, databaseOf(setup)));
+                starts.computeIfAbsent(setup, key -> new ArrayList<>()).add(StartupResult.read(application));
+                application.waitFor();
+            }
+        }
+        page.addTable(
+                "The start",
+                List.of("", "time, ms", "processor time, ms", "classes added"),
+                Stream.of(Setup.values())
+                        .map(setup -> List.of(
+                                setup.label,
+                                Spread.of(values(setup, StartupResult::millis)).format(),
+                                Spread.of(values(setup, StartupResult::cpuMillis))
+                                        .format(),
+                                Spread.formatNumber(addedClasses(setup).median())))
+                        .toList());
+        new GoalTable()
+                .addUpperBound(
+                        "processor time with v2, against ShedLock",
+                        1.1,
+                        Spread.ofPairs(
+                                values(Setup.V2, StartupResult::cpuMillis),
+                                values(Setup.SHEDLOCK, StartupResult::cpuMillis),
+                                (starter, shedLock) -> starter / shedLock))
+                .addUpperBound("classes added with v2", 800, addedClasses(Setup.V2))
+                .addTo(page);
     }
 
-    private static StartupResult start(Class<?> application) throws IOException, InterruptedException {
-        return StartupResult.parse(
-                JvmLauncher.run(classPath(application == LockedApplication.class), List.of(), application));
+    private Spread addedClasses(Setup setup) {
+        return Spread.ofPairs(
+                values(setup, StartupResult::classes),
+                values(Setup.BARE, StartupResult::classes),
+                (all, bare) -> all - bare);
     }
 
-    /**
-     * Returns the class path of this JVM without the libraries used for comparison, and optionally without the starter.
-     */
-    private static String classPath(boolean includeStarter) {
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> !entry.matches(".*(" + OTHER_LIBRARIES + ").*"))
-                .filter(entry -> includeStarter || !entry.matches(".*coordination-(core|spring-boot-starter).*"))
-                .collect(Collectors.joining(File.pathSeparator));
+    private List<Double> values(Setup setup, Function<StartupResult, Double> value) {
+        return starts.getOrDefault(setup, List.of()).stream().skip(1).map(value).toList();
+    }
+
+    private static String databaseOf(Setup setup) {
+        return setup.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** All setups are idle at the same time, each on its own database. */
+    private void measureIdleInstances(ResultPage page) throws IOException, InterruptedException {
+        Map<Setup, CallCounter> counters = new EnumMap<>(Setup.class);
+        List<Process> instances = new ArrayList<>();
+        try {
+            for (Setup setup : Setup.values()) {
+                CallCounter counter = new CallCounter(Store.POSTGRESQL);
+                counters.put(setup, counter);
+                List<String> database =
+                        servers.properties(Store.POSTGRESQL, Servers.DEFAULT_DELAY, databaseOf(setup), counter);
+                for (int i = 0; i < IDLE_INSTANCES; i++) {
+                    Process instance = setup.start(
+                            database,
+                            StartupResult.STAY + "=true",
+                            "spring.datasource.hikari.maximum-pool-size=2",
+                            "spring.datasource.hikari.keepalive-time=0",
+                            "spring.datasource.hikari.minimum-idle=2");
+                    instances.add(instance);
+                    StartupResult.read(instance);
+                }
+            }
+            Thread.sleep(SETTLING.toMillis());
+            Map<Setup, Long> before = new EnumMap<>(Setup.class);
+            counters.forEach(
+                    (setup, counter) -> before.put(setup, counter.total().statements()));
+            Thread.sleep(IDLE_TIME.toMillis());
+            JdbcTemplate server = connect("observer");
+            List<List<String>> rows = new ArrayList<>();
+            for (Map.Entry<Setup, CallCounter> entry : counters.entrySet()) {
+                Setup setup = entry.getKey();
+                rows.add(List.of(
+                        setup.label,
+                        Long.toString(entry.getValue().total().statements() - before.getOrDefault(setup, 0L)),
+                        count(
+                                server,
+                                "count(*) - " + 2 * IDLE_INSTANCES
+                                        + " from pg_stat_activity where backend_type = 'client backend' and datname = '"
+                                        + databaseOf(setup) + "'"),
+                        count(connect(databaseOf(setup)), "count(*) from pg_tables where schemaname = 'public'")));
+            }
+            page.addTable(
+                    "Three idle instances",
+                    List.of("", "statements a minute", "connections beside the pools", "tables"),
+                    rows);
+            page.addParagraph("Each instance has called the locked method once. The minute begins "
+                    + SETTLING.toSeconds() + " s after the last start, and the job is not due in it.");
+        } finally {
+            instances.forEach(Process::destroyForcibly);
+        }
+    }
+
+    private JdbcTemplate connect(String database) throws IOException {
+        String url = servers.properties(Store.POSTGRESQL, Duration.ZERO, database).stream()
+                .filter(property -> property.startsWith("spring.datasource.url="))
+                .findAny()
+                .orElseThrow();
+        return new JdbcTemplate(new DriverManagerDataSource(url.substring(url.indexOf('=') + 1) + "?user=postgres"));
+    }
+
+    private static String count(JdbcTemplate jdbc, String query) {
+        return String.valueOf(jdbc.queryForObject("select " + query, Long.class));
     }
 }

@@ -9,6 +9,7 @@ import io.coordination.spring.actuate.CoordinationReport.HeldRow;
 import io.coordination.spring.actuate.CoordinationReport.PermitsRow;
 import io.coordination.spring.actuate.CoordinationReport.Totals;
 import io.coordination.spring.actuate.CoordinationReport.WaitingRow;
+import io.coordination.spring.actuate.internal.ReportSections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
@@ -33,23 +34,7 @@ public final class CoordinationEndpoint {
     private final DistributedLockManager locks;
     private final LockHistory history;
     private final String defaults;
-    private final Supplier<Sections> sections;
-
-    /**
-     * The optional parts of the report.
-     *
-     * @hidden
-     */
-    @Internal
-    public record Sections(
-            @Nullable PeerStatus peers,
-            @Nullable OperationsView operations,
-            @Nullable MessagesView messages,
-            @Nullable InstanceCoordinator coordinator,
-            @Nullable StatesView states,
-            @Nullable DurableView durable,
-            @Nullable JournalView journal,
-            @Nullable JobsView jobs) {}
+    private final Supplier<ReportSections> sections;
 
     /** Creates an endpoint that does not report durable listeners, durable operations or jobs. */
     public CoordinationEndpoint(
@@ -81,7 +66,7 @@ public final class CoordinationEndpoint {
                 locks,
                 history,
                 "v1",
-                () -> new Sections(peers, operations, messages, coordinator, states, durable, journal, jobs));
+                () -> new ReportSections(peers, operations, messages, coordinator, states, durable, journal, jobs));
     }
 
     /**
@@ -95,7 +80,7 @@ public final class CoordinationEndpoint {
             DistributedLockManager locks,
             LockHistory history,
             String defaults,
-            Supplier<Sections> sections) {
+            Supplier<ReportSections> sections) {
         this.node = node;
         this.locks = locks;
         this.history = history;
@@ -117,7 +102,7 @@ public final class CoordinationEndpoint {
         int maxRows = validateLimit(limit);
         List<LockStatus> statuses = locks.locks();
         LockTotals totals = LockTotals.of(statuses);
-        Sections used = sections.get();
+        ReportSections used = sections.get();
         return new CoordinationReport(
                 node.id(),
                 node.scope(),
@@ -126,16 +111,16 @@ public final class CoordinationEndpoint {
                 held(filterByName(name, statuses), maxRows),
                 waiting(filterByName(name, statuses), maxRows),
                 ended(name, maxRows),
-                used.peers == null ? null : used.peers.report(),
-                used.operations == null ? null : used.operations.report(name, maxRows),
-                used.messages == null ? null : used.messages.report(name, maxRows),
-                used.coordinator == null ? null : elections(used.coordinator, name, maxRows),
-                used.states == null ? null : used.states.states(name, maxRows),
-                used.states == null ? null : used.states.connections(name, maxRows),
+                used.peers() == null ? null : used.peers().report(),
+                used.operations() == null ? null : used.operations().report(name, maxRows),
+                used.messages() == null ? null : used.messages().report(name, maxRows),
+                used.coordinator() == null ? null : elections(used.coordinator(), name, maxRows),
+                used.states() == null ? null : used.states().states(name, maxRows),
+                used.states() == null ? null : used.states().connections(name, maxRows),
                 permits(name, maxRows),
-                used.durable == null ? null : used.durable.report(name, maxRows),
-                used.journal == null ? null : used.journal.report(name, maxRows),
-                used.jobs == null ? null : used.jobs.report(name, maxRows),
+                used.durable() == null ? null : used.durable().report(name, maxRows),
+                used.journal() == null ? null : used.journal().report(name, maxRows),
+                used.jobs() == null ? null : used.jobs().report(name, maxRows),
                 defaults);
     }
 

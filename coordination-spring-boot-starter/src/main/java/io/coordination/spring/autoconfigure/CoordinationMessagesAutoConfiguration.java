@@ -32,6 +32,7 @@ import io.coordination.spring.autoconfigure.internal.messages.OnceRequirements;
 import io.coordination.spring.autoconfigure.internal.messages.SubscriberTypes;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
+import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.MissingDataSourceAnalyzer;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
@@ -42,6 +43,7 @@ import io.coordination.spring.message.JsonPayloadCodec;
 import io.coordination.spring.message.PlainPayloadCodec;
 import io.coordination.work.internal.TypePolicy;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import javax.sql.DataSource;
@@ -49,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -270,6 +273,18 @@ public final class CoordinationMessagesAutoConfiguration {
                             new OutboxTable(databases.jdbc.outboxTable(), databases.application),
                             instance.cluster()),
                     instance.time());
+        }
+
+        /** Following a topic needs a free connection, which a first publisher in a transaction might not leave. */
+        @Bean
+        @ConditionalOnSetting(name = "coordination.messages.follow-durable-topics")
+        SmartInitializingSingleton coordinationStoredTopicsFollower(
+                StoredTopics topics, ObjectProvider<CrossInstanceSynchronizer> synchronizers) {
+            return () -> {
+                if (!topics.readAtStartup().isEmpty()) {
+                    synchronizers.forEach(Objects::requireNonNull);
+                }
+            };
         }
     }
 

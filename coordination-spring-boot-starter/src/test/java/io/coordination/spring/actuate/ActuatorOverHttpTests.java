@@ -69,7 +69,8 @@ class ActuatorOverHttpTests {
                             "messages",
                             "elections",
                             "states",
-                            "connections");
+                            "connections",
+                            "defaults");
             assertThat(report.path("node").asString()).isEqualTo("box-a");
             assertThat(report.path("scope").asString()).isEqualTo("this JVM");
             assertThat(report.path("store").asString()).isEqualTo("local");

@@ -42,6 +42,14 @@ class ConfigurationMetadataTests {
         assertThat(metadata.properties())
                 .containsOnlyKeys(
                         "coordination.defaults",
+                        "coordination.enabled",
+                        "coordination.on-demand",
+                        "coordination.problem-details",
+                        "coordination.jdbc.require-tables",
+                        "coordination.jobs.run-missed-tick",
+                        "coordination.messages.attempts",
+                        "coordination.messages.publish",
+                        "coordination.operations.release-slot-on-lock-wait",
                         "coordination.messages.follow-durable-topics",
                         "coordination.messages.unreadable-timeout",
                         "coordination.strict-types",

@@ -100,7 +100,7 @@ class CoordinationPropertiesTests {
         "coordination.locks.names.Größe.lease,3s,'coordination.locks.names.\"[Größe]\".lease.'",
         "coordination.locks.names.my.order:ship.lease,3s,'coordination.locks.names.\"[my.order:ship]\".lease.'",
         "coordination.messages.topics.order:paid.attempts,3,'coordination.messages.topics.\"[order:paid]\".attempts.'",
-        "coordination.store,pears,'The value must be one of local, peers, jdbc, redis.'",
+        "coordination.store,pears,'The value must be one of local, peers, jdbc, redis, auto.'",
         "coordination.locks.lease,soon,'is not a duration. Write it as 30s'",
         "coordination.peers.previous-members[1],box-b,'must come from one property source, starting at [0]'",
         "coordination.locks.leaze,3s,'Did you mean coordination.locks.lease?'",

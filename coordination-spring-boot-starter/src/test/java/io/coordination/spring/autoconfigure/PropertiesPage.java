@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.spring.internal.DefaultsTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -8,6 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import tools.jackson.databind.JsonNode;
 
 /** Generates the page {@code docs/properties.md} from the configuration metadata. */
@@ -28,9 +32,7 @@ final class PropertiesPage {
 
         | property | v1 | v2 |
         |---|---|---|
-        | `coordination.locks.fenced` | `false` | `true` |
-        | `coordination.messages.strict-transactions` | `false` | `true` |
-
+        %s
         ## Environment variables
 
         Write a property in upper case, with `_` for each dot, and `_` or nothing for each dash: `COORDINATION_LOCKS_NAMES_SEND_INVOICES_WAIT_AT_MOST=5s`. Only the letters and digits of a name are compared, so this variable matches the locks `send-invoices`, `sendInvoices` and `send.invoices`.
@@ -49,7 +51,7 @@ final class PropertiesPage {
     private static final Map<String, String> HEADINGS = headings();
 
     private final ConfigurationMetadata metadata;
-    private final StringBuilder text = new StringBuilder(PREAMBLE);
+    private final StringBuilder text = new StringBuilder();
 
     PropertiesPage(ConfigurationMetadata metadata) {
         this.metadata = metadata;
@@ -83,11 +85,27 @@ final class PropertiesPage {
         if (!HEADINGS.keySet().containsAll(sections.keySet())) {
             throw new AssertionError("Each section in " + sections.keySet() + " must have a heading.");
         }
+        text.append(PREAMBLE.formatted(defaultsRows()));
         HEADINGS.forEach((section, heading) -> {
             text.append("\n## ").append(heading).append('\n');
             appendSection(sections.getOrDefault(section, Map.of()));
         });
         return text.toString();
+    }
+
+    private String defaultsRows() {
+        var table = (IterableConfigurationPropertySource) DefaultsTable.selectedBy(
+                new Binder(new MapConfigurationPropertySource(Map.of("coordination.defaults", "v2"))));
+        return table.stream()
+                .sorted()
+                .map(name -> {
+                    JsonNode released =
+                            metadata.properties().get(name.toString()).path("defaultValue");
+                    return "| `" + name + "` | "
+                            + (released.isMissingNode() ? "not set" : "`" + Type.toKebabCase(released.asString()) + "`")
+                            + " | `" + table.getConfigurationProperty(name).getValue() + "` |\n";
+                })
+                .collect(Collectors.joining());
     }
 
     private static String sectionOf(String property) {

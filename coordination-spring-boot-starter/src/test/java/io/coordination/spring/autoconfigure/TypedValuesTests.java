@@ -174,7 +174,7 @@ class TypedValuesTests {
     })
     void productNameAsStoreSuggestsCorrectValue(String product, String store) {
         assertThat(startupFailure(application("coordination.store: " + product)))
-                .contains("use " + store + ". The value must be one of local, peers, jdbc, redis.");
+                .contains("use " + store + ". The value must be one of local, peers, jdbc, redis, auto.");
     }
 
     @Test

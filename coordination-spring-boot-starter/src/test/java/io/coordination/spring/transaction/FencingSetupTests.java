@@ -89,7 +89,12 @@ class FencingSetupTests {
         Shop.start(database, Access.JDBC, List.of()).close();
         new JdbcTemplate(database).execute("alter table coordination_fence drop column used_at");
         try (Shop shop = Shop.start(
-                database, Access.JDBC, List.of(Accounts.class), V2, "coordination.jdbc.initialize-schema=never")) {
+                database,
+                Access.JDBC,
+                List.of(Accounts.class),
+                V2,
+                "coordination.store=local",
+                "coordination.jdbc.initialize-schema=never")) {
             long id = shop.createAccount();
             deposit(shop, id);
             shop.bean(FenceSweeper.class).store().sweep();
@@ -132,6 +137,7 @@ class FencingSetupTests {
                         Access.JDBC,
                         List.of(Accounts.class, ReactiveMethod.class),
                         V2,
+                        "coordination.store=local",
                         "coordination.jdbc.initialize-schema=never"))
                 .withStackTraceContaining("reactive transactions cannot be fenced")
                 .withStackTraceContaining("A fenced lock needs the table");

@@ -82,7 +82,7 @@ record Scenario(
                 List.of(everySecond, rate.withRetriesAndCatchUp(2), delay.withRetriesAndCatchUp(1)),
                 List.of(everySecond.withRetrySettings(1, 2), twoSchedules.withRetriesAndCatchUp(3), rate),
                 List.of(
-                        everySecond.withRetrySettings(2, 0),
+                        everySecond.withRetrySettings(2, 0).withMissedTick(),
                         everySecond.withRetrySettings(0, 1),
                         rate.withRetrySettings(1, 0)));
         List<WalkJob> jobs = choices.get(Math.floorMod(seed, choices.size()));

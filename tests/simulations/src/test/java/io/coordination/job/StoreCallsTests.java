@@ -76,10 +76,14 @@ class StoreCallsTests {
     }
 
     @Test
-    void idleJobsNeedOneCallPerInstanceEveryFiveMinutes() {
+    void idleJobsNeedOneCallPerInstanceEveryHour() {
         start(500, new Schedule.Cron("never", time -> null), 1);
 
-        advance(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(59));
+        runUntilIdle();
+        assertThat(store.calls).isZero();
+
+        advance(Duration.ofMinutes(1));
 
         assertThat(store.calls).isEqualTo(INSTANCES);
     }

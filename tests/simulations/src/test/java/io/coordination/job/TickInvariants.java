@@ -134,7 +134,10 @@ final class TickInvariants {
         if (job.expected() instanceof ExpectedTicks.FixedTimes fixedTimes) {
             simulation.require(fixedTimes.times().contains(tick), "a tick is not in the schedule", attempt);
             simulation.require(tick >= resumedAt - TOLERANCE_MILLIS, "a tick of a pause is caught up", attempt);
-            simulation.require(job.catchUp() > 0 || tick >= since, "a missed tick runs without catchUp", attempt);
+            simulation.require(
+                    job.catchUp() > 0 || job.runsMissedTick() || tick >= since,
+                    "a missed tick runs without catchUp",
+                    attempt);
         }
         // The limit applies to each schedule
         simulation.require(

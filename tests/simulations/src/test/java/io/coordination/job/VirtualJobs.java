@@ -19,6 +19,7 @@ final class VirtualJobs {
 
     final VirtualTime time = new VirtualTime();
     final JobStore store = new LocalJobStore(time);
+    JobSettings settings = JobSettings.of(Duration.ofSeconds(30));
     private int owners;
 
     JobRegistry start(String node) {
@@ -39,7 +40,7 @@ final class VirtualJobs {
         HoldLimits unlimited = new HoldLimits(Duration.ZERO, Schedule.MAX_INTERVAL, true);
         Object unused = instance.add(
                 identity,
-                JobSettings.of(Duration.ofSeconds(30)),
+                settings,
                 schedule,
                 Duration.ZERO,
                 firing -> execute(() -> {

@@ -18,14 +18,20 @@ import java.util.stream.Stream;
  * execution times).
  */
 record WalkJob(
-        String name, List<Schedule> schedules, ExpectedTicks expected, long initialDelay, int retries, int catchUp) {
+        String name,
+        List<Schedule> schedules,
+        ExpectedTicks expected,
+        long initialDelay,
+        int retries,
+        int catchUp,
+        boolean runsMissedTick) {
 
     static WalkJob cron(String name, LongStream times, String... expressions) {
         List<Schedule> schedules = Stream.of(expressions)
                 .<Schedule>map(
                         expression -> cached(CronTimes.of(expression, ZoneId.of("Europe/Berlin"), ZoneOffset.UTC)))
                 .toList();
-        return new WalkJob(name, schedules, ExpectedTicks.FixedTimes.of(times), 0, 0, 0);
+        return new WalkJob(name, schedules, ExpectedTicks.FixedTimes.of(times), 0, 0, 0, false);
     }
 
     /**
@@ -52,7 +58,8 @@ record WalkJob(
                 new ExpectedTicks.FixedRate(period.toMillis()),
                 0,
                 0,
-                0);
+                0,
+                false);
     }
 
     static WalkJob delay(Duration delay, Duration initialDelay) {
@@ -62,7 +69,8 @@ record WalkJob(
                 new ExpectedTicks.FixedDelay(delay.toMillis()),
                 initialDelay.toMillis(),
                 0,
-                0);
+                0,
+                false);
     }
 
     WalkJob withRetrySettings(int retriesAfterCrash, int catchUpTicks) {
@@ -72,7 +80,12 @@ record WalkJob(
                 expected,
                 initialDelay,
                 retriesAfterCrash,
-                catchUpTicks);
+                catchUpTicks,
+                runsMissedTick);
+    }
+
+    WalkJob withMissedTick() {
+        return new WalkJob(name + "/late", schedules, expected, initialDelay, retries, catchUp, true);
     }
 
     /** Uses the maximum catchUp, which covers the longest outage of any walk. */
@@ -87,6 +100,7 @@ record WalkJob(
     JobSettings settings(long lease) {
         return JobSettings.of(Duration.ofMillis(lease))
                 .withRetriesAfterCrash(retries)
-                .withCatchUp(catchUp);
+                .withCatchUp(catchUp)
+                .withRunsMissedTick(runsMissedTick);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the tutorial's files and curl commands, and compares the results with the output shown in the tutorial. */
 class TutorialTests {
 
-    private static final Pattern TICK = Pattern.compile("Report for (\\S+): 6 orders");
+    private static final Pattern TICK = Pattern.compile("Report for (\\S+): 4 orders");
     private static final String STARTED = "Started ShopApplication";
     private static final String PORT_OF_B = "--server.port=8081";
 
@@ -47,11 +47,11 @@ class TutorialTests {
     @Test
     void eachStepProducesDocumentedOutput() throws Exception {
         List<Step> steps = Step.readAll();
-        assertThat(steps).extracting(step -> step.commands().size()).containsExactly(1, 1, 2, 0, 3, 2, 1);
+        assertThat(steps).extracting(step -> step.commands().size()).containsExactly(1, 1, 1, 0, 3, 2, 1);
 
         sellsTwiceWithoutLock(steps.get(0));
         sellsOnceWithLock(steps.get(1));
-        twoInstancesNeedSharedStore(steps.get(2));
+        twoInstancesShareTheLock(steps.get(2));
         eachTickRunsOnce(steps.get(3));
         refundsAfterKill(steps.get(4));
         shipsEachOrderOnce(steps.get(5));
@@ -70,12 +70,9 @@ class TutorialTests {
         assertThat(run(step.command(0))).containsOnlyOnce("bought");
     }
 
-    private void twoInstancesNeedSharedStore(Step step) throws Exception {
+    private void twoInstancesShareTheLock(Step step) throws Exception {
         start("b", PORT_OF_B).awaitOutput(STARTED);
-        assertSoldTwice(step.command(0));
-
-        restartBoth(step);
-        assertThat(run(step.command(1))).containsOnlyOnce("bought");
+        assertThat(run(step.command(0))).containsOnlyOnce("bought");
     }
 
     private void eachTickRunsOnce(Step step) throws Exception {

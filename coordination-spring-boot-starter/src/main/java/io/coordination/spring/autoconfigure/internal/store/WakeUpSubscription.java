@@ -117,7 +117,7 @@ public final class WakeUpSubscription implements LockObserver, AutoCloseable {
         if (!value) {
             unsubscribe.run();
         } else if (isKept) {
-            subscribe.get();
+            Object unused = subscribe.get();
         } else {
             subscribe.get().thenRun(this::replaceMissedWakeUps);
         }

@@ -102,13 +102,16 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
                         name));
     }
 
-    /** Operations look up their executor on the first call, which is too late to create it, or to report an ambiguous one. */
+    /** Operations look up their executor on the first call, which is too late to create the starter's own, or to report an ambiguous one. */
     private void checkExecutors() {
         if (operationGraph.firstLocation() == null) {
             return;
         }
         String[] executors = beans.getBeanNamesForType(AtomicOperationExecutor.class, true, false);
-        if (beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() == null && executors.length > 1) {
+        if (executors.length == 1 && StarterBeans.contains(beans, executors[0])) {
+            beans.getBean(executors[0]);
+        } else if (executors.length > 1
+                && beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() == null) {
             problems.add(operationGraph.firstLocation()
                     + ": cannot determine the executor for this and all other annotated operations, because"
                     + " there are several beans: " + String.join(", ", executors) + ". Mark one of them as @Primary.");

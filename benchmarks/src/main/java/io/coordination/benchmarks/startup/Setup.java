@@ -1,0 +1,68 @@
+package io.coordination.benchmarks.startup;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A way to set up the application. Each has only the jars that its users would have. */
+enum Setup {
+    BARE("without locks", BareApplication.class, ""),
+    SHEDLOCK("ShedLock", ShedLockApplication.class, "shedlock-(core|spring|provider-jdbc-template|sql-support)"),
+    V2("this starter, v2", LockedApplication.class, Setup.STARTER, "coordination.defaults=v2"),
+    V1_WITHOUT_LINKS(
+            "this starter, v1 without links",
+            LockedApplication.class,
+            Setup.STARTER,
+            "coordination.store=jdbc",
+            "coordination.peers.enabled=false"),
+    V1("this starter, v1", LockedApplication.class, Setup.STARTER, "coordination.store=jdbc");
+
+    private static final String STARTER = "coordination-(core|spring-boot-starter)|spring-messaging|tls-channel";
+
+    /** The jars of spring-boot-starter-jdbc and the driver. */
+    private static final String COMMON = "spring-boot(-(autoconfigure|jdbc|sql|transaction|persistence))?"
+            + "|spring-(aop|beans|context|core|expression|jdbc|tx)|micrometer-(commons|observation)"
+            + "|logback-(classic|core)|log4j-(api|to-slf4j)|jul-to-slf4j|slf4j-api|commons-logging"
+            + "|jakarta.annotation-api|jspecify|snakeyaml|HikariCP|postgresql";
+
+    final String label;
+    private final Class<?> application;
+    private final String jars;
+    private final List<String> properties;
+
+    Setup(String label, Class<?> application, String jars, String... properties) {
+        this.label = label;
+        this.application = application;
+        this.jars = "(" + COMMON + "|" + jars + ")(-\\d.*)?\\.jar";
+        this.properties = List.of(properties);
+    }
+
+    /** Starts the application in a new JVM. */
+    Process start(List<String> database, String... further) throws IOException {
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry ->
+                        !entry.endsWith(".jar") || new File(entry).getName().matches(jars))
+                .collect(Collectors.joining(File.pathSeparator));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                classPath,
+                application.getName()));
+        Stream.of(
+                        database.stream().filter(property -> property.startsWith("spring.datasource.")),
+                        properties.stream(),
+                        Stream.of(further),
+                        Stream.of(
+                                "spring.application.name=shop",
+                                "spring.main.banner-mode=off",
+                                "logging.level.root=warn",
+                                "coordination.jdbc.initialize-schema=always"))
+                .flatMap(group -> group)
+                .forEach(property -> command.add("--" + property));
+        return new ProcessBuilder(command).redirectErrorStream(true).start();
+    }
+}

@@ -1,0 +1,258 @@
+package io.coordination.spring.defaults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
+import io.coordination.annotation.CausalListener;
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.annotation.WithLock;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.Subscriber;
+import io.coordination.discovery.Discovery;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.jdbc.StoreBackedInstances;
+import io.coordination.journal.DurableOperations;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockDeadlockException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.actuate.CoordinationEndpoint;
+import io.coordination.spring.actuate.CoordinationReport;
+import io.coordination.spring.internal.UsedBeans;
+import io.coordination.state.SharedStates;
+import io.coordination.stomp.FreePort;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Tests that an application gets tables, connections, a port and links only for what it uses. */
+class OnDemandTests {
+
+    private static final Resource ORDER = Resource.named("order");
+
+    @RegisterExtension
+    final Applications applications = new Applications();
+
+    private final int port = FreePort.find();
+    private final String portSetting = "coordination.peers.port=" + port;
+
+    @EnableScheduling
+    static class Orders {
+
+        @WithLock(name = "order", key = "#p0")
+        public void ship(long id) {}
+
+        @WithLock(name = "account", key = "#p0")
+        public String transfer(String from, String to, CyclicBarrier barrier, DistributedLockManager locks)
+                throws Exception {
+            barrier.await();
+            Resource target = Resource.of("account", to);
+            return locks.call(target, locks.optionsFor(target), lease -> "done");
+        }
+
+        @Scheduled(cron = "0 0 3 29 2 *")
+        @SchedulerLock(name = "invoices")
+        public void invoice() {}
+    }
+
+    static class Board {
+
+        final List<String> received = new CopyOnWriteArrayList<>();
+
+        @CausalListener("orders")
+        void onOrder(String text) {
+            received.add(text);
+        }
+    }
+
+    private boolean isPortOpen() {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            return socket.isConnected();
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    private List<String> tables() {
+        return applications
+                .jdbc("POSTGRESQL")
+                .queryForList("select tablename from pg_tables where schemaname = 'public'", String.class);
+    }
+
+    /** Returns the last statement of each other connection. */
+    private List<String> sessions() {
+        return applications
+                .jdbc("POSTGRESQL")
+                .queryForList(
+                        "select query from pg_stat_activity where datname = current_database() and backend_type = 'client backend' and pid <> pg_backend_pid()",
+                        String.class);
+    }
+
+    private boolean isListening() {
+        return sessions().stream().anyMatch(query -> query.startsWith("listen"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POSTGRESQL", "REDIS"})
+    void lockAndJobStartNoOtherFeature(String store) {
+        ConfigurableApplicationContext instance = applications.start(
+                store, List.of(Orders.class), portSetting, "management.endpoints.web.exposure.include=coordination");
+
+        instance.getBean(Orders.class).ship(1);
+        CoordinationReport report = instance.getBean(CoordinationEndpoint.class).report(null, null);
+
+        assertThat(report.scheduledJobs()).isNotNull();
+        assertThat(report.peers()).isNull();
+        assertThat(isPortOpen()).isFalse();
+        assertThat(List.of(
+                        Discovery.class,
+                        CrossInstanceSynchronizer.class,
+                        InstanceCoordinator.class,
+                        AtomicOperationExecutor.class,
+                        DurableOperations.class,
+                        SharedStates.class))
+                .noneMatch(UsedBeans.of(instance)::isUsed);
+    }
+
+    @Test
+    void tablesAreCreatedWhenTheirFeatureIsUsed() {
+        ApplicationContext instance = applications.start("POSTGRESQL", List.of(Orders.class));
+        assertThat(tables()).containsExactlyInAnyOrder("coordination_lock", "coordination_fence", "coordination_job");
+
+        assertThat(instance.getBean(SharedStates.class)).isNotNull();
+
+        assertThat(tables()).contains("coordination_state").doesNotContain("coordination_inbox");
+    }
+
+    @Test
+    @Tag("system")
+    void instanceListensForWakeUpsOnlyWhileCallersWait() throws Exception {
+        DistributedLockManager holder =
+                applications.start("POSTGRESQL", List.of()).getBean(DistributedLockManager.class);
+        DistributedLockManager waiter =
+                applications.start("POSTGRESQL", List.of()).getBean(DistributedLockManager.class);
+        Lease lease = holder.acquire(ORDER);
+        assertThat(isListening()).isFalse();
+
+        CompletableFuture<Lease> waiting = waiter.acquireAsync(ORDER, LockOptions.defaults());
+        StoreBackedInstances.eventually(() -> assertThat(isListening()).isTrue());
+        lease.close();
+        waiting.join().close();
+
+        StoreBackedInstances.eventually(() -> assertThat(sessions()).noneMatch(query -> query.matches("listen.*|")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POSTGRESQL", "REDIS", "MARIADB"})
+    void firstMessageOpensTheLinksAndOutlivesAShutdown(String store) {
+        List<String> received = applications.start(store, List.of(Board.class)).getBean(Board.class).received;
+        ConfigurableApplicationContext publisher = applications.start(store, List.of(), portSetting);
+        CrossInstanceSynchronizer messages = publisher.getBean(CrossInstanceSynchronizer.class);
+        assertThat(isPortOpen()).isFalse();
+
+        assertThat(messages.tryPublish("orders", "first")).isTrue();
+        messages.publish("orders", "second");
+        publisher.close();
+
+        StoreBackedInstances.eventually(() -> assertThat(received).containsExactly("first", "second"));
+    }
+
+    @Test
+    void lateSubscriberGetsEachLaterMessage() {
+        ApplicationContext publisher = applications.start("H2", List.of(Board.class));
+        ApplicationContext subscriber = applications.start("H2", List.of(), portSetting);
+        List<String> received = new CopyOnWriteArrayList<>();
+
+        subscriber
+                .getBean(CrossInstanceSynchronizer.class)
+                .subscribe(Subscriber.of("orders", String.class, message -> received.add(message.payload())));
+        publisher.getBean(CrossInstanceSynchronizer.class).publish("orders", "later");
+
+        assertThat(isPortOpen()).isTrue();
+        StoreBackedInstances.eventually(() -> assertThat(received).containsExactly("later"));
+    }
+
+    @Test
+    void deadlockOpensTheLinksAndHasOneVictim() {
+        CyclicBarrier barrier = new CyclicBarrier(2);
+        List<ConfigurableApplicationContext> instances = List.of(
+                applications.start("H2", List.of(Orders.class)), applications.start("H2", List.of(Orders.class)));
+
+        List<CompletableFuture<Object>> transfers = Stream.of(0, 1)
+                .map(own -> CompletableFuture.<Object>supplyAsync(
+                        () -> {
+                            try {
+                                return instances
+                                        .get(own)
+                                        .getBean(Orders.class)
+                                        .transfer(
+                                                "" + own,
+                                                "" + (1 - own),
+                                                barrier,
+                                                instances.get(own).getBean(DistributedLockManager.class));
+                            } catch (Exception failure) {
+                                return failure.getClass();
+                            }
+                        },
+                        task -> new Thread(task).start()))
+                .toList();
+
+        assertThat(transfers)
+                .map(CompletableFuture::join)
+                .containsExactlyInAnyOrder("done", LockDeadlockException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POSTGRESQL, v2", "POSTGRESQL, v1", "REDIS, v2"})
+    void stopClosesThePortAndTheConnectionsAndStartReopensThem(String store, String defaults) throws Exception {
+        boolean isRedis = store.equals("REDIS");
+        ConfigurableApplicationContext instance = applications.start(
+                store,
+                List.of(Orders.class, Board.class),
+                portSetting,
+                "coordination.defaults=" + defaults,
+                "coordination.store=" + (isRedis ? "redis" : "jdbc"));
+        instance.getBean(Orders.class).ship(1);
+        assertThat(isPortOpen()).isTrue();
+
+        instance.stop();
+
+        assertThat(isPortOpen()).isFalse();
+        if (!isRedis) {
+            HikariPoolMXBean pool = instance.getBean(HikariDataSource.class).getHikariPoolMXBean();
+            pool.softEvictConnections();
+            await().atMost(Duration.ofSeconds(15))
+                    .untilAsserted(() -> assertThat(sessions()).hasSize(pool.getTotalConnections()));
+        }
+
+        instance.start();
+
+        instance.getBean(Orders.class).ship(1);
+        assertThat(isPortOpen()).isTrue();
+        applications
+                .start(store, List.of())
+                .getBean(CrossInstanceSynchronizer.class)
+                .publish("orders", "again");
+        StoreBackedInstances.eventually(
+                () -> assertThat(instance.getBean(Board.class).received).containsExactly("again"));
+    }
+}
