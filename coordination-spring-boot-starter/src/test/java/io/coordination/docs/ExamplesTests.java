@@ -1,5 +1,7 @@
 package io.coordination.docs;
 
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import io.coordination.spring.internal.DefaultsTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
@@ -129,7 +131,9 @@ class ExamplesTests {
 
     private static void bind(Example example) throws IOException {
         var yaml = new ByteArrayResource(example.text().getBytes(StandardCharsets.UTF_8));
-        var sources = ConfigurationPropertySources.from(new YamlPropertySourceLoader().load(example.location(0), yaml));
+        var sources = new YamlPropertySourceLoader().load(example.location(0), yaml).stream()
+.map(source -> ConfigurationPropertySource.from(source).filter(name -> !name.equals(DefaultsTable.PROPERTY)))
+.toList();
         var failOnUnknown = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
 
         Object unused =

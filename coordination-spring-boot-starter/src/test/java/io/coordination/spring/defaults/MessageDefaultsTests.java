@@ -64,8 +64,6 @@ class MessageDefaultsTests {
         @CausalListener(topic = "a", name = "explicit", attempts = 5)
         void explicit(String text) {}
 
-        
-
         @Bean
         static Subscriber<String> subscriber() {
             return Subscriber.of("a", String.class, message -> {}).withName("bean");
@@ -74,15 +72,12 @@ class MessageDefaultsTests {
 
     @Test
     void listenersWithoutOwnAttemptsGetTheDefault() {
-        ApplicationContext instance = applications.start(
-                "NONE",
-                List.of(Listeners.class),
-                "coordination.store=local");
+        ApplicationContext instance = applications.start("NONE", List.of(Listeners.class), "coordination.store=local");
 
         assertThat(instance.getBean(MessageSubscribers.class))
                 .extracting("subscribers", InstanceOfAssertFactories.list(Subscriber.class))
                 .map(subscriber ->
                         subscriber.name() + "=" + subscriber.options().attempts())
-                .containsExactlyInAnyOrder("plain=25", "explicit=5",  "bean=25");
+                .containsExactlyInAnyOrder("plain=25", "explicit=5", "bean=25");
     }
 }

@@ -80,7 +80,8 @@ class StartupWarningsTests {
         @AtomicOperation(name = "charge")
         public void charge() {}
 
-        @LeaderOnly("expiry") public void expire() {}
+        @LeaderOnly("expiry")
+        public void expire() {}
 
         public void direct(boolean isFirst, double weight) {
             ship(isFirst ? (long) weight : 2L);

@@ -1,13 +1,14 @@
 package io.coordination.spring.job;
 
-import org.junit.jupiter.api.AutoClose;
-import java.time.Instant;
-import io.coordination.job.JobTick;
-import java.util.List;
-import org.springframework.scheduling.annotation.Scheduled;
-import io.coordination.annotation.SchedulerLock;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.job.JobTick;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests which jobs run a tick that has passed while no instance was running. */
 class MissedTickTests {
