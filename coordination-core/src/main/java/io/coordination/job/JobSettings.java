@@ -39,9 +39,15 @@ public record JobSettings(
         lease = lease.compareTo(MIN_LEASE) < 0 ? MIN_LEASE : lease;
     }
 
+    /** Creates settings with which a missed tick is lost. */
+    public JobSettings(
+            Duration lease, int retriesAfterCrash, int catchUp, boolean waitsForLock, boolean firesWithoutStore) {
+        this(lease, retriesAfterCrash, catchUp, waitsForLock, firesWithoutStore, false);
+    }
+
     /** {@return settings without retries or catch-up} */
     public static JobSettings of(Duration lease) {
-        return new JobSettings(lease, 0, 0, false, false, false);
+        return new JobSettings(lease, 0, 0, false, false);
     }
 
     public JobSettings withRetriesAfterCrash(int value) {

@@ -23,9 +23,9 @@ class JobLimitsTests {
     @Test
     void changingOneSettingPreservesTheOthers() {
         assertThat(DEFAULTS.withRetriesAfterCrash(100).withCatchUp(1_000).withWaitsForLock(true))
-                .isEqualTo(new JobSettings(Duration.ofSeconds(30), 100, 1_000, true, false, false));
+                .isEqualTo(new JobSettings(Duration.ofSeconds(30), 100, 1_000, true, false));
         assertThat(DEFAULTS.withFiresWithoutStore(true).withCatchUp(2).withRetriesAfterCrash(1))
-                .isEqualTo(new JobSettings(Duration.ofSeconds(30), 1, 2, false, true, false));
+                .isEqualTo(new JobSettings(Duration.ofSeconds(30), 1, 2, false, true));
     }
 
     @ParameterizedTest

@@ -74,10 +74,10 @@ public final class PostgresWakeUps implements AutoCloseable {
      */
     public PostgresWakeUps(DataSource dataSource, DataSource listenerDataSource, ProcessId self, Duration timeout) {
         this(Database.of(dataSource, timeout, Database.Explainer.NONE), listenerDataSource, self);
-        Object unused = listen();
+        Object unused = startListening();
     }
 
-    /** Creates an instance that receives nothing until {@link #listen} is called. */
+    /** Creates an instance that receives nothing until {@link #startListening} is called. */
     public static PostgresWakeUps idle(DataSource dataSource, ProcessId self, Duration timeout) {
         PostgresWakeUps idle =
                 new PostgresWakeUps(Database.of(dataSource, timeout, Database.Explainer.NONE), dataSource, self);
@@ -95,7 +95,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     }
 
     /** Starts listening on a new connection. The returned stage completes when that connection has been probed. */
-    public CompletionStage<?> listen() {
+    public CompletionStage<?> startListening() {
         Listener started = new Listener();
         stop(listener.getAndSet(started));
         started.thread.start();
@@ -131,7 +131,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         linkFallback = fallback;
     }
 
-    /** Stops listening and closes the connection, until {@link #listen} is called. */
+    /** Stops listening and closes the connection, until {@link #startListening} is called. */
     @Override
     public void close() {
         stop(listener.getAndSet(null));

@@ -42,7 +42,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
      */
     public RedisWakeUps(RedisConnectionFactory connections, String prefix, ProcessId self) {
         this(self, connections, prefix);
-        Object unused = listen();
+        Object unused = startListening();
     }
 
     private RedisWakeUps(ProcessId self, RedisConnectionFactory connections, String prefix) {
@@ -51,7 +51,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
         this.channel = RedisLeaseStore.wakeUpChannel(prefix);
     }
 
-    /** Creates an instance that receives nothing until {@link #listen} is called. */
+    /** Creates an instance that receives nothing until {@link #startListening} is called. */
     public static RedisWakeUps idle(RedisConnectionFactory connections, String prefix, ProcessId self) {
         return new RedisWakeUps(self, connections, prefix);
     }
@@ -72,7 +72,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     }
 
     /** Listens while this bean is running. The returned stage completes after the first attempt to subscribe. */
-    public CompletionStage<?> listen() {
+    public CompletionStage<?> startListening() {
         return update(() -> isWanted = true);
     }
 

@@ -1,7 +1,5 @@
 package io.coordination.docs;
 
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import io.coordination.spring.internal.DefaultsTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +10,7 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.operation.RollbackContext;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.autoconfigure.EnableStarter;
+import io.coordination.spring.internal.DefaultsTable;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -38,7 +37,7 @@ import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -131,9 +130,11 @@ class ExamplesTests {
 
     private static void bind(Example example) throws IOException {
         var yaml = new ByteArrayResource(example.text().getBytes(StandardCharsets.UTF_8));
-        var sources = new YamlPropertySourceLoader().load(example.location(0), yaml).stream()
-.map(source -> ConfigurationPropertySource.from(source).filter(name -> !name.equals(DefaultsTable.PROPERTY)))
-.toList();
+        var sources = new YamlPropertySourceLoader()
+                .load(example.location(0), yaml).stream()
+                        .map(source -> ConfigurationPropertySource.from(source)
+                                .filter(name -> !name.equals(DefaultsTable.PROPERTY)))
+                        .toList();
         var failOnUnknown = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
 
         Object unused =

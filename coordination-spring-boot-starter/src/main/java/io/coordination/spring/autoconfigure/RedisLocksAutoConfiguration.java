@@ -124,7 +124,7 @@ public final class RedisLocksAutoConfiguration {
         WakeUpSubscription coordinationWakeUpSubscription(
                 RedisWakeUps wakeUps, ObjectProvider<DistributedLockManager> locks, LocalInstance instance) {
             return new WakeUpSubscription(
-                    wakeUps::listen,
+                    wakeUps::startListening,
                     wakeUps::stopListening,
                     wakeUps.wakeUps(),
                     SingletonSupplier.of(locks::getObject)::obtain,

@@ -44,7 +44,7 @@ public record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgr
     public WakeUpSubscription createSubscription(Supplier<DistributedLockManager> locks, LocalInstance instance) {
         return postgres == null
                 ? new WakeUpSubscription(CompletableFuture::new, () -> {}, shared, locks, instance)
-                : new WakeUpSubscription(postgres::listen, postgres::close, shared, locks, instance);
+                : new WakeUpSubscription(postgres::startListening, postgres::close, shared, locks, instance);
     }
 
     public void useDiscoveredLinks(Channel links) {
