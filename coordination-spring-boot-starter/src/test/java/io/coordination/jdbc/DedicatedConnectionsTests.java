@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alibaba.druid.pool.DruidDataSource;
 import com.mchange.v2.c3p0.ComboPooledDataSource;
@@ -14,6 +15,7 @@ import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,6 +164,22 @@ class DedicatedConnectionsTests {
 
         Awaitility.await().ignoreExceptions().untilAsserted(() -> acquireRenewAndRelease(leaseStore));
         assertThat(output).doesNotContain("cannot open dedicated connections");
+    }
+
+    @Test
+    void formerUserWithoutRightsFailsOneCallThatMayBeRetried() throws Exception {
+        HikariDataSource pool = configure(new HikariDataSource());
+        pool.setSchema("hidden");
+        JdbcLeaseStore leaseStore = leaseStore(pool);
+        acquireRenewAndRelease(leaseStore);
+
+        ADMIN.execute("create role " + user + "_new login superuser");
+        pool.getHikariConfigMXBean().setUsername(user + "_new");
+        ADMIN.execute("grant usage on schema hidden to " + user + "; alter role " + user + " nosuperuser");
+
+        assertThatThrownBy(() -> acquireRenewAndRelease(leaseStore))
+                .hasRootCauseInstanceOf(SQLTransientConnectionException.class);
+        acquireRenewAndRelease(leaseStore);
     }
 
     @Test

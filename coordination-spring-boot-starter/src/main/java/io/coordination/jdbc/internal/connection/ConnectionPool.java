@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -122,6 +123,8 @@ final class ConnectionPool implements AutoCloseable {
         } catch (SQLException | RuntimeException | Error failure) {
             if (failure instanceof Exception exception && SqlErrors.isStatementError(exception)) {
                 returnToPool(entry);
+            } else if (failure instanceof Exception exception && SqlErrors.isAccessDenied(exception)) {
+                replaceDeniedConnection(entry, exception);
             } else {
                 // After a failover, a connection can be alive but point to a read-only server
                 close(entry);
@@ -130,6 +133,27 @@ final class ConnectionPool implements AutoCloseable {
         }
         returnToPool(entry);
         return result;
+    }
+
+    /** A user who has been rotated out loses its rights. That must not be reported as a lasting lack of them. */
+    private void replaceDeniedConnection(Entry entry, Exception denial) throws SQLException {
+        String formerUser;
+        try {
+            formerUser = entry.connection().getMetaData().getUserName();
+        } finally {
+            close(entry);
+        }
+        closeIdle(idleEntry -> true);
+        Connection replacement = opener.run();
+        try {
+            if (!Objects.equals(formerUser, replacement.getMetaData().getUserName())) {
+                throw new SQLTransientConnectionException(
+                        "The former user of the DataSource has lost its rights, so the next call uses the new one: "
+                                + denial.getMessage());
+            }
+        } finally {
+            add(replacement);
+        }
     }
 
     private void acquireSlot(Purpose purpose, long deadline, Duration timeout) throws SQLException {
