@@ -178,7 +178,7 @@ class DedicatedConnectionsTests {
         ADMIN.execute("grant usage on schema hidden to " + user + "; alter role " + user + " nosuperuser");
 
         assertThatThrownBy(() -> acquireRenewAndRelease(leaseStore))
-                .hasRootCauseInstanceOf(SQLTransientConnectionException.class);
+                .isInstanceOf(SQLTransientConnectionException.class);
         acquireRenewAndRelease(leaseStore);
     }
 

@@ -58,6 +58,7 @@ enum Setup {
                         Stream.of(further),
                         Stream.of(
                                 "spring.application.name=shop",
+                                "spring.autoconfigure.exclude=",
                                 "spring.main.banner-mode=off",
                                 "logging.level.root=warn",
                                 "coordination.jdbc.initialize-schema=always"))

@@ -124,7 +124,7 @@ final class ConnectionPool implements AutoCloseable {
             if (failure instanceof Exception exception && SqlErrors.isStatementError(exception)) {
                 returnToPool(entry);
             } else if (failure instanceof Exception exception && SqlErrors.isAccessDenied(exception)) {
-                replaceDeniedConnection(entry, exception);
+                replaceDeniedConnection(entry);
             } else {
                 // After a failover, a connection can be alive but point to a read-only server
                 close(entry);
@@ -136,7 +136,7 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     /** A user who has been rotated out loses its rights. That must not be reported as a lasting lack of them. */
-    private void replaceDeniedConnection(Entry entry, Exception denial) throws SQLException {
+    private void replaceDeniedConnection(Entry entry) throws SQLException {
         String formerUser;
         try {
             formerUser = entry.connection().getMetaData().getUserName();
@@ -147,9 +147,8 @@ final class ConnectionPool implements AutoCloseable {
         Connection replacement = opener.run();
         try {
             if (!Objects.equals(formerUser, replacement.getMetaData().getUserName())) {
-                throw new SQLTransientConnectionException(
-                        "The former user of the DataSource has lost its rights, so the next call uses the new one: "
-                                + denial.getMessage());
+                throw new SQLTransientConnectionException("The former database user " + formerUser
+                        + " has lost its rights. The next call uses the new user of the DataSource.");
             }
         } finally {
             add(replacement);
