@@ -51,7 +51,7 @@ final class OperationMutations {
                 new Mutation(
                         "only one free slot is granted per step",
                         "a slot is free.*|.*never finished",
-                        Mutant.of(OperationLifecycle.class, "begin(next, Alarm.NEVER, now, effects);", "$0 break;")),
+                        Mutant.of(OperationLifecycle.class, "lockWaits.onStarted(next, now.nanos());", "$0 break;")),
                 new Mutation(
                         "a key is not released",
                         "k. is still held.*|.*never finished",
