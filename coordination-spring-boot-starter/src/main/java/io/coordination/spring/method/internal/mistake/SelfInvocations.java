@@ -20,7 +20,7 @@ public final class SelfInvocations {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /**
-     * What the annotations of a method give to a call.
+     * The locks, leader group and operation that the proxy applies to a call of a method.
      *
      * @param locks each lock as its name and the text of its key expression
      * @param leaderGroup null without {@code @LeaderOnly}
