@@ -143,7 +143,7 @@ final class Hub {
 
     void close() {
         close(server);
-        loop.wakeUp();
+        loop.awaitClosedChannels();
         pipes.close();
     }
 

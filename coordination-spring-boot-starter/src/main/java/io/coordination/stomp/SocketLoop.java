@@ -13,7 +13,9 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +111,31 @@ final class SocketLoop implements Executor, AutoCloseable {
     /** Call this after another thread has changed the interest set of a key. */
     void wakeUp() {
         selector.wakeup();
+    }
+
+    /** Waits until closed channels have released their ports, which happens only during a selection. */
+    void awaitClosedChannels() {
+        CountDownLatch selected = new CountDownLatch(1);
+        execute(() -> {
+            try {
+                if (selector.isOpen()) {
+                    // A ready socket is selected again by the next iteration
+                    selector.selectNow(key -> {});
+                }
+            } catch (IOException e) {
+                LOG.debug("Failed to release closed sockets.", e);
+            } finally {
+                selected.countDown();
+            }
+        });
+        try {
+            if (Thread.currentThread() != thread
+                    && !selected.await(Limits.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.debug("The link thread is busy, so the port stays open a little longer.");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Returns an empty buffer for one read. Must be called on the loop thread. */

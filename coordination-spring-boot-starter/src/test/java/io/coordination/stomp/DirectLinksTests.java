@@ -1,13 +1,30 @@
 package io.coordination.stomp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.net.URI;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DirectLinksTests {
+
+    @Test
+    void portIsFreeAsSoonAsTheTransportIsSuspended() {
+        int port = FreePort.find();
+        try (StompTransport transport =
+                new StompTransport(StompTransport.Settings.ofPort(port), (cause, reason, remote) -> {})) {
+            transport.listen(() -> fail("No instance dials this one"));
+            for (int round = 0; round < 2_000; round++) {
+                transport.suspend();
+                // Throws if the port is still bound
+                transport.resume();
+            }
+            assertThat(transport.port()).isEqualTo(port);
+        }
+    }
 
     @ParameterizedTest
     @CsvSource({
