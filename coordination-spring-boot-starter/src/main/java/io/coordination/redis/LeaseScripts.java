@@ -36,6 +36,7 @@ final class LeaseScripts implements LeaseBatches {
 
     private static final Script ACQUIRE = Script.read("now", "deadline", "batch", "take", "acquire");
     private static final Script SEARCH_PERMITS = Script.read("now", "deadline", "batch", "take", "permit");
+    private static final Script FIND_HOLDER = Script.read("now", "batch", "holder");
     private static final Script RENEW = Script.read("now", "deadline", "batch", "renew");
     private static final Script RELEASE = Script.read("now", "batch", "release");
     private static final Script CHECK_FREE = Script.read("now", "batch", "free");
@@ -118,17 +119,22 @@ final class LeaseScripts implements LeaseBatches {
                 .map(locks -> new Invocation(withHighestTokenKey(locks.keys()), locks.arguments()))
                 .toList();
         if (replicationDriver == null) {
-            return answers(
+            List<CompletableFuture<AcquireAnswer>> answers = answers(
                     requests,
                     invocations,
                     runBeforeDeadline(connections.mainDriver(), script, withHighestToken, requests.get(0)),
                     this::parseAcquireReply);
+            return sharding.isSharded()
+                    ? IntStream.range(0, requests.size())
+                            .mapToObj(i -> orHolderIfSlotMoves(answers.get(i), requests.get(i)))
+                            .toList()
+                    : answers;
         }
         RedisDriver.ReplicatedReplies result = replicationDriver.runAndAwaitReplicas(
                 script, withDeadline(withHighestToken, deadline.of(requests.get(0))), replicas);
         if (result.replies().stream()
-                .anyMatch(reply ->
-                        reply.handle((values, failure) -> isLate(failure)).join())) {
+                .anyMatch(reply -> reply.handle((values, failure) -> hasErrorCode(failure, "LATE"))
+                        .join())) {
             deadline.onRefused();
             result = replicationDriver.runAndAwaitReplicas(
                     script, withDeadline(withHighestToken, RequestDeadline.NONE), replicas);
@@ -136,6 +142,24 @@ final class LeaseScripts implements LeaseBatches {
         List<CompletableFuture<AcquireAnswer>> answers =
                 answers(requests, invocations, result.replies(), this::parseAcquireReply);
         return result.replicas() >= replicas ? answers : revokeGrants(requests, answers, result.replicas());
+    }
+
+    private CompletableFuture<AcquireAnswer> orHolderIfSlotMoves(
+            CompletableFuture<AcquireAnswer> answer, LeaseRequest request) {
+        return answer.exceptionallyCompose(failure -> {
+            if (request.permit() != null || !hasErrorCode(failure, "TRYAGAIN")) {
+                return answer;
+            }
+            List<LeaseRequest> single = List.of(request);
+            List<Invocation> lookup = invocations(
+                    single, LeaseRequest::resource, own -> List.of(own.ticket().toString()));
+            return answers(
+                            single,
+                            lookup,
+                            run(connections.mainDriver(), FIND_HOLDER, lookup),
+                            AcquireScriptCodec::parseReply)
+                    .get(0);
+        });
     }
 
     private AcquireAnswer parseAcquireReply(LeaseRequest request, Object reply) {
@@ -315,7 +339,7 @@ final class LeaseScripts implements LeaseBatches {
         List<CompletableFuture<List<?>>> results = run(redis, script, withDeadline(invocations, deadline.of(first)));
         return IntStream.range(0, results.size())
                 .mapToObj(i -> results.get(i).exceptionallyCompose(failure -> {
-                    if (!isLate(failure)) {
+                    if (!hasErrorCode(failure, "LATE")) {
                         return results.get(i);
                     }
                     deadline.onRefused();
@@ -334,11 +358,11 @@ final class LeaseScripts implements LeaseBatches {
                 .toList();
     }
 
-    private static boolean isLate(@Nullable Throwable failure) {
+    private static boolean hasErrorCode(@Nullable Throwable failure, String code) {
         return failure != null
                 && String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure)
                                 .getMessage())
-                        .startsWith("LATE ");
+                        .startsWith(code + " ");
     }
 
     private List<CompletableFuture<List<?>>> run(RedisDriver redis, Script script, List<Invocation> invocations) {

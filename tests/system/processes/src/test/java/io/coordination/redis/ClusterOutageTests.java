@@ -1,11 +1,13 @@
 package io.coordination.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.ProcessId;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.Holder;
 import io.coordination.lock.LeaseBatches;
+import io.coordination.lock.LeaseRelease;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
@@ -22,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,56 +36,87 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.embedded.RedisServer;
 
-/** Tests the failure of one of the two masters of a Redis Cluster. */
+/** Tests a Redis Cluster of two masters, while one fails or a hash slot moves. */
+@Timeout(120)
 class ClusterOutageTests {
 
     private static final int SLOTS = 16_384;
 
-    @Test
-    @Timeout(120)
-    void leasesOnTheSurvivingMasterAreStillRenewed(@TempDir Path folder) throws Exception {
-        List<Integer> ports = List.of(FreePort.find(), FreePort.find());
-        List<RedisServer> servers = new ArrayList<>();
-        LettuceConnectionFactory factory =
-                new LettuceConnectionFactory(new RedisClusterConfiguration().clusterNode("127.0.0.1", ports.get(0)));
-        try {
-            for (int masterIndex = 0; masterIndex < 2; masterIndex++) {
-                servers.add(startMaster(folder, ports.get(masterIndex), masterIndex));
-            }
-            runClusterCommand(ports.get(0), "MEET", "127.0.0.1", "" + ports.get(1));
-            Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
-                    .until(() -> ports.stream()
-                            .allMatch(port -> runClusterCommand(port, "INFO").contains("cluster_state:ok")));
-            factory.start();
-            LeaseBatches batches = new RedisLeaseStore(new DedicatedRedisConnections(factory), "shop", 0).batches();
-            List<LeaseRequest> requests = IntStream.range(0, 100)
-                    .mapToObj(ClusterOutageTests::request)
-                    .toList();
-            assertThat(batches.acquire(requests))
-                    .map(CompletableFuture::join)
-                    .hasOnlyElementsOfType(AcquireAnswer.Granted.class);
-            List<Boolean> isOnFirstMaster = requests.stream()
-                    .map(request -> ClusterSlotHashUtil.calculateSlot(
-                                    "shop:lock:4:seat:" + request.resource().key())
-                            < SLOTS / 2)
-                    .toList();
+    private final List<Integer> ports = List.of(FreePort.find(), FreePort.find());
+    private final List<RedisServer> servers = new ArrayList<>();
+    private final LettuceConnectionFactory factory =
+            new LettuceConnectionFactory(new RedisClusterConfiguration().clusterNode("127.0.0.1", ports.get(0)));
+    private LeaseBatches batches;
 
-            servers.get(1).stop();
-
-            for (int round = 0; round < 3; round++) {
-                assertThat(batches.renew(requests))
-                        .map(answer -> answer.handle((renewed, failure) -> renewed instanceof RenewAnswer.Renewed)
-                                .join())
-                        .isEqualTo(isOnFirstMaster)
-                        .contains(true, false);
-            }
-        } finally {
-            factory.destroy();
-            for (RedisServer server : servers) {
-                server.stop();
-            }
+    @BeforeEach
+    void startCluster(@TempDir Path folder) throws IOException {
+        for (int masterIndex = 0; masterIndex < 2; masterIndex++) {
+            servers.add(startMaster(folder, ports.get(masterIndex), masterIndex));
         }
+        runClusterCommand(ports.get(0), "MEET", "127.0.0.1", "" + ports.get(1));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> ports.stream()
+                        .allMatch(port -> runClusterCommand(port, "INFO").contains("cluster_state:ok")));
+        factory.start();
+        batches = new RedisLeaseStore(new DedicatedRedisConnections(factory), "shop", 0).batches();
+    }
+
+    @AfterEach
+    void stopCluster() throws IOException {
+        factory.destroy();
+        for (RedisServer server : servers) {
+            server.stop();
+        }
+    }
+
+    @Test
+    void leasesOnTheSurvivingMasterAreStillRenewed() throws Exception {
+        List<LeaseRequest> requests = IntStream.range(0, 100)
+                .mapToObj(seat -> request(seat, seat + 1))
+                .toList();
+        assertThat(batches.acquire(requests))
+                .map(CompletableFuture::join)
+                .hasOnlyElementsOfType(AcquireAnswer.Granted.class);
+        List<Boolean> isOnFirstMaster =
+                requests.stream().map(request -> slot(request) < SLOTS / 2).toList();
+
+        servers.get(1).stop();
+
+        for (int round = 0; round < 3; round++) {
+            assertThat(batches.renew(requests))
+                    .map(answer -> answer.handle((renewed, failure) -> renewed instanceof RenewAnswer.Renewed)
+                            .join())
+                    .isEqualTo(isOnFirstMaster)
+                    .contains(true, false);
+        }
+    }
+
+    @Test
+    void lockIsBusyButNotGrantedWhileItsSlotMoves() throws Exception {
+        LeaseRequest holder = request(7, 1);
+        List<LeaseRequest> rival = List.of(request(7, 2));
+        assertThat(batches.acquire(List.of(holder)).get(0).join()).isInstanceOf(AcquireAnswer.Granted.class);
+        int slot = slot(holder);
+        int source = ports.get(slot < SLOTS / 2 ? 0 : 1);
+        int target = ports.get(slot < SLOTS / 2 ? 1 : 0);
+        runClusterCommand(target, "SETSLOT", "" + slot, "IMPORTING", runClusterCommand(source, "MYID"));
+        runClusterCommand(source, "SETSLOT", "" + slot, "MIGRATING", runClusterCommand(target, "MYID"));
+        try (Jedis redis = new Jedis("127.0.0.1", source)) {
+            redis.migrate("127.0.0.1", target, "shop:lock:4:seat:7", 0, 60_000);
+        }
+
+        assertThat(batches.acquire(rival).get(0).join()).isInstanceOf(AcquireAnswer.Busy.class);
+
+        batches.release(List.of(new LeaseRelease(holder.resource(), holder.ticket())))
+                .get(0)
+                .join();
+        assertThatThrownBy(batches.acquire(rival).get(0)::join).hasMessageContaining("until its hash slot has moved");
+    }
+
+    private static int slot(LeaseRequest request) {
+        return ClusterSlotHashUtil.calculateSlot(
+                "shop:lock:4:seat:" + request.resource().key());
     }
 
     private static RedisServer startMaster(Path folder, int port, int masterIndex) throws IOException {
@@ -109,11 +144,11 @@ class ClusterOutageTests {
         }
     }
 
-    private static LeaseRequest request(int seat) {
+    private static LeaseRequest request(int seat, int ticket) {
         ProcessId self = new ProcessId("a", 1);
         return new LeaseRequest(
                 Resource.of("seat", "" + seat),
-                new Ticket(seat + 1, self),
+                new Ticket(ticket, self),
                 Duration.ofHours(1),
                 new Holder(self, "main"),
                 new Moment(0, 0));
