@@ -1,6 +1,7 @@
 package io.coordination.causal;
 
 import io.coordination.CoordinationException;
+import io.coordination.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a message is not published. */
@@ -25,7 +26,9 @@ public final class MessageRefusedException extends CoordinationException {
 
     private final Reason reason;
 
-    MessageRefusedException(Reason reason, String message, @Nullable Throwable cause) {
+    /** @hidden */
+    @Internal
+    public MessageRefusedException(Reason reason, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
     }

@@ -1,6 +1,7 @@
 package io.coordination.spring.defaults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -9,6 +10,7 @@ import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WithLock;
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.MessageRefusedException;
 import io.coordination.causal.Subscriber;
 import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
@@ -22,6 +24,9 @@ import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationReport;
+import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.internal.UsedBeans;
 import io.coordination.state.SharedStates;
 import io.coordination.stomp.FreePort;
@@ -41,8 +46,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.Assert;
 
 /** Tests that an application gets tables, connections, a port and links only for what it uses. */
 class OnDemandTests {
@@ -81,6 +88,18 @@ class OnDemandTests {
         @CausalListener("orders")
         void onOrder(String text) {
             received.add(text);
+        }
+    }
+
+    static class FailingStart {
+
+        volatile boolean isBroken = true;
+
+        @Bean
+        CoordinationLifecycle beforeTheLinks(StartGate links, ApplicationContext context) {
+            return new CoordinationLifecycle(Phases.PEERS - 1, context)
+                    .behind(links)
+                    .onFirstStart(() -> Assert.state(!isBroken, "Broken"));
         }
     }
 
@@ -192,6 +211,25 @@ class OnDemandTests {
     }
 
     @Test
+    void failedStartRefusesCallersUntilItSucceeds() {
+        List<String> received = applications.start("H2", List.of(Board.class)).getBean(Board.class).received;
+        ApplicationContext publisher = applications.start("H2", List.of(FailingStart.class));
+        CrossInstanceSynchronizer messages = publisher.getBean(CrossInstanceSynchronizer.class);
+
+        messages.publish("orders", "accepted");
+        assertThatThrownBy(() -> messages.subscribe(Subscriber.of("orders", String.class, message -> {})))
+                .hasRootCauseMessage("Broken");
+        assertThatThrownBy(() -> messages.publish("orders", "refused"))
+                .isInstanceOf(MessageRefusedException.class)
+                .hasRootCauseMessage("Broken");
+
+        publisher.getBean(FailingStart.class).isBroken = false;
+
+        StoreBackedInstances.eventually(() -> assertThat(received).containsExactly("accepted"));
+    }
+
+    @Test
+    @Tag("system")
     void deadlockOpensTheLinksAndHasOneVictim() {
         CyclicBarrier barrier = new CyclicBarrier(2);
         List<ConfigurableApplicationContext> instances = List.of(
@@ -221,6 +259,7 @@ class OnDemandTests {
                 .containsExactlyInAnyOrder("done", LockDeadlockException.class);
     }
 
+    @Tag("system")
     @ParameterizedTest
     @CsvSource({"POSTGRESQL, v2", "POSTGRESQL, v1", "REDIS, v2"})
     void stopClosesThePortAndTheConnectionsAndStartReopensThem(String store, String defaults) throws Exception {

@@ -42,7 +42,7 @@ enum Refusal {
         log.warn("A request gets the status {}: {}", status.value(), failure.toString());
     }
 
-    /** Returns null unless the exception says that the refused work has not taken effect, and that a retry may succeed. */
+    /** Returns null unless a retry may succeed. The refused call has had no effect, but earlier work of the request may have. */
     static @Nullable Refusal of(Throwable failure) {
         if (failure instanceof LockNotAcquiredException lock) {
             return lock.reason() == LockNotAcquiredException.Reason.BUSY ? BUSY : UNAVAILABLE;

@@ -115,8 +115,8 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
     private void startComponent() {
         isComponentRunning = true;
         if (!hasStarted) {
-            hasStarted = true;
             firstStartAction.run();
+            hasStarted = true;
         }
         everyStartAction.run();
         updateKeepAlive();

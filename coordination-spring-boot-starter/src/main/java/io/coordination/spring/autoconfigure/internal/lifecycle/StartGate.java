@@ -2,14 +2,18 @@ package io.coordination.spring.autoconfigure.internal.lifecycle;
 
 import io.coordination.runtime.Workers;
 import io.coordination.spring.internal.UsedBeans;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Holds back the start of {@linkplain CoordinationLifecycle components} until they are needed. They then start in the order of their phases. A gate never closes again. Thread-safe.
@@ -23,6 +27,8 @@ public final class StartGate {
     /** Longer than a start takes. The starting thread may be waiting for a bean that the caller is creating. */
     private static final long MAX_WAIT_SECONDS = 20;
 
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
     private final Queue<Runnable> heldBack = new ConcurrentLinkedQueue<>();
 
     /** Held while components start. */
@@ -30,6 +36,7 @@ public final class StartGate {
 
     private final Executor worker = Workers.onDemand("coordination-start");
     private final AtomicBoolean isOpen = new AtomicBoolean();
+    private volatile @Nullable RuntimeException failure;
 
     /** Returns a gate that opens when the application uses the bean of this type. */
     public static StartGate openedBy(Class<?> type, UsedBeans beans) {
@@ -47,29 +54,72 @@ public final class StartGate {
         return isOpen.get();
     }
 
-    /** Does not block. */
+    /** Does not block. A start that fails is repeated in the background. */
     public void open() {
         if (!isOpen.get() && isOpen.compareAndSet(false, true) && !heldBack.isEmpty()) {
-            worker.execute(this::awaitStarts);
+            worker.execute(this::startUntilSuccessful);
         }
     }
 
-    /** Waits until the components that were held back have started, if the gate is open. Returns at once within such a start. */
-    public void awaitStarts() {
-        if (!isOpen() || lock.isHeldByCurrentThread() || !tryLock()) {
+    /** Returns why the last attempt to start has failed, or null if it has not. */
+    public @Nullable RuntimeException failure() {
+        return failure;
+    }
+
+    /**
+     * Opens the gate, and waits until the components that were held back have started. Returns at once within such a start.
+     *
+     * @throws IllegalStateException if they have not started
+     */
+    public void openAndAwait() {
+        open();
+        if (lock.isHeldByCurrentThread()) {
             return;
         }
+        if (!tryLock()) {
+            throw new IllegalStateException("The links to the other instances have not started within "
+                    + MAX_WAIT_SECONDS + " s, or the caller was interrupted. Try again.");
+        }
         try {
-            for (Runnable start = heldBack.poll(); start != null; start = heldBack.poll()) {
-                start.run();
-            }
-        } catch (RuntimeException failure) {
-            heldBack.clear();
-            log.error(
-                    "A feature could not start on its first use. Correct the cause, and restart this instance.",
-                    failure);
+            runStarts();
+        } catch (RuntimeException cause) {
+            throw new IllegalStateException(
+                    "The links to the other instances could not start. Correct the cause, and try again.", cause);
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void startUntilSuccessful() {
+        for (int attempt = 1; !heldBack.isEmpty(); attempt++) {
+            lock.lock();
+            try {
+                runStarts();
+                return;
+            } catch (RuntimeException cause) {
+                log.atLevel(attempt == 1 ? Level.ERROR : Level.DEBUG)
+                        .setCause(cause)
+                        .log(
+                                "A feature could not start on its first use. This instance tries again every {} s.",
+                                RETRY_DELAY.toSeconds());
+            } finally {
+                lock.unlock();
+            }
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
+        }
+    }
+
+    /** A start that fails stays first in the queue. Call only with the lock. */
+    private void runStarts() {
+        try {
+            for (Runnable start = heldBack.peek(); start != null; start = heldBack.peek()) {
+                start.run();
+                heldBack.remove(start);
+                failure = null;
+            }
+        } catch (RuntimeException cause) {
+            failure = cause;
+            throw cause;
         }
     }
 
@@ -87,17 +137,24 @@ public final class StartGate {
         lock.lock();
         try {
             heldBack.add(start);
-            while (isOpen() && !heldBack.isEmpty()) {
-                heldBack.remove().run();
+            if (isOpen()) {
+                runStarts();
             }
         } finally {
             lock.unlock();
         }
     }
 
-    /** Cancels a start that is held back. If the gate is open, waits for that start instead. */
+    /** Cancels a start that is held back. If the gate has just opened, waits for that start instead. */
     void withdraw(Runnable start) {
-        awaitStarts();
-        heldBack.remove(start);
+        try {
+            if (isOpen() && failure == null) {
+                openAndAwait();
+            }
+        } catch (IllegalStateException notStarted) {
+            log.warn("A feature is stopping before it has started.", notStarted);
+        } finally {
+            heldBack.remove(start);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.coordination.spring.autoconfigure.internal.messages;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
 import io.coordination.causal.MessageId;
+import io.coordination.causal.MessageRefusedException;
 import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
@@ -30,6 +31,14 @@ final class OnDemandSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
         links.open();
+        RuntimeException failure = links.failure();
+        if (failure != null) {
+            throw new MessageRefusedException(
+                    MessageRefusedException.Reason.NOT_JOINED,
+                    "A message to the topic \"" + topic
+                            + "\" was not published, because the links could not start. Correct the cause; this instance keeps trying.",
+                    failure);
+        }
         boolean wouldBeRefused = options.waitAtMost().isZero() && isStarting.getAsBoolean();
         return target.publish(topic, payload, wouldBeRefused ? options.withWaitAtMost(Duration.ofNanos(1)) : options);
     }
@@ -37,15 +46,13 @@ final class OnDemandSynchronizer implements CrossInstanceSynchronizer {
     /** Waits for the links, because the subscriber must get each message that is published after this call. */
     @Override
     public Subscription subscribe(Subscriber<?> subscriber) {
-        links.open();
-        links.awaitStarts();
+        links.openAndAwait();
         return target.subscribe(subscriber);
     }
 
     @Override
     public void start() {
-        links.open();
-        links.awaitStarts();
+        links.openAndAwait();
         target.start();
     }
 
