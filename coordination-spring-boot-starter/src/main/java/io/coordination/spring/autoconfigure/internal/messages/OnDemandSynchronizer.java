@@ -30,7 +30,6 @@ final class OnDemandSynchronizer implements CrossInstanceSynchronizer {
     /** Does not wait for the links. A message is sent once this instance has joined, if its publisher allows any wait. */
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        links.open();
         RuntimeException failure = links.failure();
         if (failure != null) {
             throw new MessageRefusedException(
@@ -39,6 +38,7 @@ final class OnDemandSynchronizer implements CrossInstanceSynchronizer {
                             + "\" was not published, because the links could not start. Correct the cause; this instance keeps trying.",
                     failure);
         }
+        links.open();
         boolean wouldBeRefused = options.waitAtMost().isZero() && isStarting.getAsBoolean();
         return target.publish(topic, payload, wouldBeRefused ? options.withWaitAtMost(Duration.ofNanos(1)) : options);
     }
