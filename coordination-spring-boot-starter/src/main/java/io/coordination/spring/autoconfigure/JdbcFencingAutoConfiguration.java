@@ -21,6 +21,7 @@ import io.coordination.spring.internal.fencing.TransactionFences;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -33,6 +34,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
@@ -61,13 +63,21 @@ public final class JdbcFencingAutoConfiguration {
 
     /** Closes the connections of all features when the context stops, as a checkpoint requires. */
     @Bean
+    @DependsOn("coordinationOwnConnectionsResumer")
     CoordinationLifecycle coordinationOwnConnectionsLifecycle(ApplicationContext context) {
         return new CoordinationLifecycle(Phases.SOCKETS - 1, context)
                 .ignoreTestPauses()
+                .onEveryStart(OwnConnections::resumeAll)
                 .onPause(() -> {
-                    OwnConnections.closeAllIdle();
+                    OwnConnections.suspendAll();
                     return CompletableFuture.completedFuture(true);
                 });
+    }
+
+    /** A context that is closed after a stop must not leave the connections of other contexts suspended. */
+    @Bean
+    DisposableBean coordinationOwnConnectionsResumer() {
+        return OwnConnections::resumeAll;
     }
 
     @Bean

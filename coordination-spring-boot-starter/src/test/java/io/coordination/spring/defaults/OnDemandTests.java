@@ -14,6 +14,7 @@ import io.coordination.causal.MessageRefusedException;
 import io.coordination.causal.Subscriber;
 import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
@@ -277,6 +278,8 @@ class OnDemandTests {
 
         assertThat(isPortOpen()).isFalse();
         if (!isRedis) {
+            // As a background task does that was about to begin
+            assertThat(instance.getBean(JdbcLeaseStore.class).hasRows(1_000)).isFalse();
             HikariPoolMXBean pool = instance.getBean(HikariDataSource.class).getHikariPoolMXBean();
             pool.softEvictConnections();
             await().atMost(Duration.ofSeconds(15))

@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +42,14 @@ final class ConnectionPool implements AutoCloseable {
 
     /** How long the pool stays smaller after the database has refused a connection. */
     private static final long REFUSAL_DELAY = TimeUnit.MINUTES.toNanos(1);
+
+    /** The suspension ends by itself, because another application context in this process may still be running. */
+    private static final long MAXIMUM_SUSPENSION = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long MAXIMUM_WAIT_FOR_CALLS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Until this time, each call closes its connection. */
+    private static volatile long suspendedUntil = System.nanoTime();
 
     private record Entry(Connection connection, long openedAt, long usedAt) {
 
@@ -82,8 +89,32 @@ final class ConnectionPool implements AutoCloseable {
         POOLS.add(this);
     }
 
-    static void closeAllIdle() {
-        Stream.of(POOLS.toArray(new ConnectionPool[0])).forEach(pool -> pool.closeIdle(entry -> true));
+    /** Closes the connections of all pools, after waiting for the calls in progress. */
+    static void suspendAll() {
+        suspendedUntil = System.nanoTime() + MAXIMUM_SUSPENSION;
+        long deadline = System.nanoTime() + MAXIMUM_WAIT_FOR_CALLS;
+        for (ConnectionPool pool : POOLS.toArray(new ConnectionPool[0])) {
+            pool.awaitCalls(deadline);
+            pool.closeIdle(entry -> true);
+        }
+    }
+
+    static void resumeAll() {
+        suspendedUntil = System.nanoTime();
+    }
+
+    private void awaitCalls(long deadline) {
+        lock.lock();
+        try {
+            long remaining = deadline - System.nanoTime();
+            while (!slotOwners.isEmpty() && remaining > 0) {
+                remaining = slotFreed.awaitNanos(remaining);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } finally {
+            lock.unlock();
+        }
     }
 
     void add(Connection connection) {
@@ -246,6 +277,8 @@ final class ConnectionPool implements AutoCloseable {
         idleConnections.addFirst(new Entry(entry.connection(), entry.openedAt(), System.nanoTime()));
         if (isClosed) {
             close();
+        } else if (System.nanoTime() - suspendedUntil < 0) {
+            closeIdle(idleEntry -> true);
         } else {
             cleanup.requestAfter(idleTimeout);
         }

@@ -111,9 +111,14 @@ public final class OwnConnections implements Connections, AutoCloseable {
         this.onFallback = onFallback;
     }
 
-    /** Closes the idle connections of all instances of this class. They open new ones when they are used again. */
-    public static void closeAllIdle() {
-        ConnectionPool.closeAllIdle();
+    /** Closes all dedicated connections of this process, including those of calls that are in progress or about to begin. */
+    public static void suspendAll() {
+        ConnectionPool.suspendAll();
+    }
+
+    /** Lets calls keep their connections open again. */
+    public static void resumeAll() {
+        ConnectionPool.resumeAll();
     }
 
     /** Sets a check that runs before each use, and throws an exception while the database must not be used. */
