@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds the arguments and parses the replies of {@code acquire.lua} and {@code permit.lua}. */
+/** Builds the arguments and parses the replies of {@code acquire.lua}, {@code permit.lua} and {@code holder.lua}. */
 final class AcquireScriptCodec {
 
     private AcquireScriptCodec() {}
@@ -48,6 +48,13 @@ final class AcquireScriptCodec {
                 ? new AcquireAnswer.NoFreePermit()
                 : new AcquireAnswer.PermitGranted(
                         first.plus(((Long) values.get(0)).intValue()), toGranted(request, (Long) values.get(1)));
+    }
+
+    static AcquireAnswer parseHolderReply(LeaseRequest request, Object reply) {
+        if (!(reply instanceof List<?> holder)) {
+            throw new SlotMovingException(request.resource());
+        }
+        return request.permit() == null ? parseBusy(holder) : new AcquireAnswer.NoFreePermit();
     }
 
     private static AcquireAnswer.Granted toGranted(LeaseRequest request, long tokenBase) {

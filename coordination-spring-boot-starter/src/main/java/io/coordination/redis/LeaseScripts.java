@@ -4,7 +4,6 @@ import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.LeaseBatches;
 import io.coordination.lock.LeaseRelease;
 import io.coordination.lock.LeaseRequest;
-import io.coordination.lock.Permit;
 import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
@@ -50,6 +49,10 @@ final class LeaseScripts implements LeaseBatches {
     private final int replicas;
     private final Sharding sharding;
     private final RequestDeadline deadline = new RequestDeadline(RedisDriver.TIMEOUT, System::nanoTime);
+
+    private final ShardedPermits shardedPermits = new ShardedPermits(
+            requests -> runAcquireScript(SEARCH_PERMITS, requests, AcquireScriptCodec::singleKeySearchArguments),
+            this::availabilityChecks);
 
     /** Takes replies off the client's event loop, because the manager calls observers, which may use Redis. */
     private final Executor replyExecutor = Callbacks.on(Workers.onDemand("coordination-redis-replies"));
@@ -105,11 +108,7 @@ final class LeaseScripts implements LeaseBatches {
         if (!sharding.isSharded()) {
             return runAcquireScript(SEARCH_PERMITS, requests, AcquireScriptCodec::searchArguments);
         }
-        List<CompletableFuture<AcquireAnswer>> answers =
-                runAcquireScript(SEARCH_PERMITS, requests, AcquireScriptCodec::singleKeySearchArguments);
-        return IntStream.range(0, requests.size())
-                .mapToObj(i -> answers.get(i).thenCompose(answer -> tryOtherPermits(requests.get(i), answer)))
-                .toList();
+        return shardedPermits.acquire(requests);
     }
 
     private List<CompletableFuture<AcquireAnswer>> runAcquireScript(
@@ -147,7 +146,7 @@ final class LeaseScripts implements LeaseBatches {
     private CompletableFuture<AcquireAnswer> orHolderIfSlotMoves(
             CompletableFuture<AcquireAnswer> answer, LeaseRequest request) {
         return answer.exceptionallyCompose(failure -> {
-            if (request.permit() != null || !hasErrorCode(failure, "TRYAGAIN")) {
+            if (!hasErrorCode(failure, "TRYAGAIN")) {
                 return answer;
             }
             List<LeaseRequest> single = List.of(request);
@@ -157,7 +156,7 @@ final class LeaseScripts implements LeaseBatches {
                             single,
                             lookup,
                             run(connections.mainDriver(), FIND_HOLDER, lookup),
-                            AcquireScriptCodec::parseReply)
+                            AcquireScriptCodec::parseHolderReply)
                     .get(0);
         });
     }
@@ -172,41 +171,6 @@ final class LeaseScripts implements LeaseBatches {
         List<String> keys = new ArrayList<>(locks);
         keys.add(sharding.highestTokenKey(locks.get(0)));
         return keys;
-    }
-
-    /**
-     * With shards, the permits of a lock are in different slots. If the first permit is busy, one round trip therefore
-     * checks all the others, and a second one acquires a free permit.
-     */
-    private CompletableFuture<AcquireAnswer> tryOtherPermits(LeaseRequest request, AcquireAnswer answer) {
-        Permit first = request.permit();
-        if (first == null || !(answer instanceof AcquireAnswer.NoFreePermit)) {
-            return CompletableFuture.completedFuture(answer);
-        }
-        List<Permit> otherPermits =
-                IntStream.range(1, first.limit()).mapToObj(first::plus).toList();
-        List<CompletableFuture<Boolean>> availabilityChecks =
-                availabilityChecks(otherPermits.stream().map(Permit::resource).toList());
-        CompletableFuture<AcquireAnswer> result = CompletableFuture.completedFuture(answer);
-        for (int i = 0; i < otherPermits.size(); i++) {
-            Permit otherPermit = otherPermits.get(i);
-            CompletableFuture<Boolean> isFree = availabilityChecks.get(i);
-            result = result.thenCompose(previous -> previous instanceof AcquireAnswer.PermitGranted
-                    ? CompletableFuture.completedFuture(previous)
-                    : isFree.thenCompose(available -> available
-                            ? runAcquireScript(
-                                            SEARCH_PERMITS,
-                                            List.of(withFirstPermit(otherPermit, request)),
-                                            AcquireScriptCodec::singleKeySearchArguments)
-                                    .get(0)
-                            : CompletableFuture.completedFuture(previous)));
-        }
-        return result;
-    }
-
-    private static LeaseRequest withFirstPermit(Permit permit, LeaseRequest request) {
-        return new LeaseRequest(
-                permit.resource(), request.ticket(), request.lease(), request.holder(), request.sentAt(), permit);
     }
 
     /** Releases the leases that too few replicas have acknowledged, and fails their requests. */

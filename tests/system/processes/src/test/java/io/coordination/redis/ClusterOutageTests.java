@@ -9,6 +9,7 @@ import io.coordination.lock.Holder;
 import io.coordination.lock.LeaseBatches;
 import io.coordination.lock.LeaseRelease;
 import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.Permit;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
@@ -29,8 +30,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.data.redis.connection.ClusterSlotHashUtil;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
@@ -44,8 +48,11 @@ class ClusterOutageTests {
 
     private final List<Integer> ports = List.of(FreePort.find(), FreePort.find());
     private final List<RedisServer> servers = new ArrayList<>();
-    private final LettuceConnectionFactory factory =
-            new LettuceConnectionFactory(new RedisClusterConfiguration().clusterNode("127.0.0.1", ports.get(0)));
+    private final RedisClusterConfiguration cluster =
+            new RedisClusterConfiguration().clusterNode("127.0.0.1", ports.get(0));
+    private final LettuceConnectionFactory lettuce = new LettuceConnectionFactory(cluster);
+    private final JedisConnectionFactory jedis = new JedisConnectionFactory(cluster);
+    private DedicatedRedisConnections connections;
     private LeaseBatches batches;
 
     @BeforeEach
@@ -58,13 +65,20 @@ class ClusterOutageTests {
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> ports.stream()
                         .allMatch(port -> runClusterCommand(port, "INFO").contains("cluster_state:ok")));
-        factory.start();
-        batches = new RedisLeaseStore(new DedicatedRedisConnections(factory), "shop", 0).batches();
+        lettuce.start();
+        jedis.start();
+    }
+
+    private void connect(String client) {
+        connections = new DedicatedRedisConnections(client.equals("Jedis") ? jedis : lettuce);
+        batches = new RedisLeaseStore(connections, "shop", 0).batches();
     }
 
     @AfterEach
     void stopCluster() throws IOException {
-        factory.destroy();
+        connections.close();
+        lettuce.destroy();
+        jedis.destroy();
         for (RedisServer server : servers) {
             server.stop();
         }
@@ -72,6 +86,7 @@ class ClusterOutageTests {
 
     @Test
     void leasesOnTheSurvivingMasterAreStillRenewed() throws Exception {
+        connect("Lettuce");
         List<LeaseRequest> requests = IntStream.range(0, 100)
                 .mapToObj(seat -> request(seat, seat + 1))
                 .toList();
@@ -92,11 +107,39 @@ class ClusterOutageTests {
         }
     }
 
-    @Test
-    void lockIsBusyButNotGrantedWhileItsSlotMoves() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"Lettuce", "Jedis"})
+    void lockIsBusyButNotGrantedWhileItsSlotMoves(String client) throws Exception {
+        connect(client);
+        LeaseRequest holder = acquireAndBeginToMove();
+
+        assertThat(acquire(request(7, 2))).isInstanceOf(AcquireAnswer.Busy.class);
+
+        release(holder.resource(), holder);
+        assertThatThrownBy(() -> acquire(request(7, 2))).hasMessageContaining("until its hash slot has moved");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Lettuce", "Jedis"})
+    void otherPermitsAreGrantedWhileTheSlotOfOneMoves(String client) throws Exception {
+        connect(client);
+        LeaseRequest holder = acquireAndBeginToMove();
+        Permit moving = new Permit(holder.resource(), 0, 3);
+
+        assertGranted(search(moving, 2), 1);
+        assertGranted(search(moving, 3), 2);
+        assertThat(acquire(search(moving, 4))).isInstanceOf(AcquireAnswer.NoFreePermit.class);
+
+        release(holder.resource(), holder);
+        assertThatThrownBy(() -> acquire(search(moving, 4))).hasMessageContaining("until its hash slot has moved");
+
+        release(moving.withNumber(1).resource(), search(moving, 2));
+        assertGranted(search(moving.withNumber(2), 4), 1);
+    }
+
+    private LeaseRequest acquireAndBeginToMove() throws Exception {
         LeaseRequest holder = request(7, 1);
-        List<LeaseRequest> rival = List.of(request(7, 2));
-        assertThat(batches.acquire(List.of(holder)).get(0).join()).isInstanceOf(AcquireAnswer.Granted.class);
+        assertThat(acquire(holder)).isInstanceOf(AcquireAnswer.Granted.class);
         int slot = slot(holder);
         int source = ports.get(slot < SLOTS / 2 ? 0 : 1);
         int target = ports.get(slot < SLOTS / 2 ? 1 : 0);
@@ -105,13 +148,29 @@ class ClusterOutageTests {
         try (Jedis redis = new Jedis("127.0.0.1", source)) {
             redis.migrate("127.0.0.1", target, "shop:lock:4:seat:7", 0, 60_000);
         }
+        return holder;
+    }
 
-        assertThat(batches.acquire(rival).get(0).join()).isInstanceOf(AcquireAnswer.Busy.class);
+    private AcquireAnswer acquire(LeaseRequest request) throws Exception {
+        return batches.acquire(List.of(request)).get(0).join();
+    }
 
-        batches.release(List.of(new LeaseRelease(holder.resource(), holder.ticket())))
+    private void release(Resource lock, LeaseRequest request) throws Exception {
+        batches.release(List.of(new LeaseRelease(lock, request.ticket())))
                 .get(0)
                 .join();
-        assertThatThrownBy(batches.acquire(rival).get(0)::join).hasMessageContaining("until its hash slot has moved");
+    }
+
+    private void assertGranted(LeaseRequest search, int number) throws Exception {
+        assertThat(acquire(search))
+                .isInstanceOfSatisfying(
+                        AcquireAnswer.PermitGranted.class,
+                        granted -> assertThat(granted.permit().number()).isEqualTo(number));
+    }
+
+    private static LeaseRequest search(Permit first, int ticket) {
+        LeaseRequest plain = request(7, ticket);
+        return new LeaseRequest(first.resource(), plain.ticket(), plain.lease(), plain.holder(), plain.sentAt(), first);
     }
 
     private static int slot(LeaseRequest request) {
