@@ -1,7 +1,6 @@
 package io.coordination.causal;
 
 import io.coordination.CoordinationException;
-import io.coordination.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a message is not published. */
@@ -26,9 +25,7 @@ public final class MessageRefusedException extends CoordinationException {
 
     private final Reason reason;
 
-    /** @hidden */
-    @Internal
-    public MessageRefusedException(Reason reason, String message, @Nullable Throwable cause) {
+    MessageRefusedException(Reason reason, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
     }

@@ -195,15 +195,15 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             return;
         }
         await(finish().toCompletableFuture(), shutdownTimeout);
-        CompletableFuture<MessageId> delivered = stepper.take(now -> {
-            publications.close().forEach(this::failDeferred);
-            return publications.whenAllDelivered();
-        });
+        List<Publication> unsent = stepper.take(now -> publications.close());
+        stepper.act(now -> unsent.forEach(this::failDeferred));
+        CompletableFuture<MessageId> delivered = stepper.take(now -> publications.whenAllDelivered());
         boolean isAwaitingDelivery = stepper.take(now -> publications.isAwaitingDelivery());
         Duration timeout = isAwaitingDelivery || shutdownTimeout.compareTo(SHORT_SHUTDOWN_TIMEOUT) < 0
                 ? shutdownTimeout
                 : SHORT_SHUTDOWN_TIMEOUT;
-        if (delivered != null && !await(delivered, timeout) && isAwaitingDelivery) {
+        boolean isUnconfirmed = delivered != null && !await(delivered, timeout) && isAwaitingDelivery;
+        if (isUnconfirmed || unsent.stream().anyMatch(Publication::isAwaited)) {
             observers.tell(MessageObserver::leftEarly);
         }
         stepper.act(now -> {

@@ -111,7 +111,7 @@ final class PublicationQueue {
         MessageId id = broadcast.publish(publication.topic, publication.payload, publication.headers(), guarantee, now);
         publication.isConfirmed = broadcast.processes.isSatisfied(guarantee, id.number());
         publication.markPublished(id);
-        if (!publication.options.confirmWithin().isZero()) {
+        if (publication.isAwaited()) {
             lastAwaited = id.number();
         }
         if (!publication.isConfirmed) {
@@ -235,6 +235,10 @@ final class PublicationQueue {
             this.payload = payload;
             this.options = options;
             this.deadline = deadline;
+        }
+
+        boolean isAwaited() {
+            return !options.confirmWithin().isZero();
         }
 
         private Headers headers() {

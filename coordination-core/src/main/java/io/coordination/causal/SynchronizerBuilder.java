@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,9 @@ public final class SynchronizerBuilder {
 
     @Nullable
     BiPredicate<String, PublishOptions> isDurable;
+
+    @Nullable
+    Supplier<@Nullable Throwable> startFailure;
 
     @Nullable
     Outbox outbox;
@@ -198,6 +202,18 @@ public final class SynchronizerBuilder {
         return this;
     }
 
+    /**
+     * Sets a supplier of the reason why the synchronizer cannot be started. While there is one, only durable messages
+     * are accepted.
+     *
+     * @hidden
+     */
+    @Internal
+    public SynchronizerBuilder startFailure(Supplier<@Nullable Throwable> value) {
+        startFailure = value;
+        return this;
+    }
+
     /** {@return an unstarted synchronizer} */
     public CrossInstanceSynchronizer build() {
         PeerSynchronizer synchronizer = new PeerSynchronizer(this);
@@ -206,7 +222,7 @@ public final class SynchronizerBuilder {
         }
         boolean ignoresTransactions =
                 defaultPublishing == Publishing.NOW && topics.values().stream().allMatch(Publishing.NOW::equals);
-        return ignoresTransactions && isDurable == null
+        return ignoresTransactions && isDurable == null && startFailure == null
                 ? synchronizer
                 : new TransactionalSynchronizer(synchronizer, this);
     }

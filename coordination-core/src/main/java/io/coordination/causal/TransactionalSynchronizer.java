@@ -1,6 +1,7 @@
 package io.coordination.causal;
 
 import io.coordination.Transactions;
+import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.channel.Body;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,9 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     private final Publishing defaultPublishing;
     private final UnaryOperator<String> topicKeyResolver;
     private final BiPredicate<String, PublishOptions> isDurable;
+    private final Supplier<@Nullable Throwable> startFailure;
     private final Transactions transactions;
+    private final RefusalFactory refusalFactory;
     private final PayloadSerializer payloadSerializer;
     private final CommittedMessages committedMessages;
     private final @Nullable DurableMessages durableMessages;
@@ -44,7 +48,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         topicKeyResolver = builder.topicKeyResolver;
         isDurable = Objects.requireNonNullElse(builder.isDurable, (topic, options) -> false);
         transactions = builder.transactions;
-        RefusalFactory refusalFactory = new RefusalFactory(builder.allObservers());
+        startFailure = Objects.requireNonNullElse(builder.startFailure, () -> null);
+        refusalFactory = new RefusalFactory(builder.allObservers());
         payloadSerializer = new PayloadSerializer(builder.codec, refusalFactory, builder.messaging);
         long maxUnhandledBytes = builder.settings.unhandledBytes();
         committedMessages =
@@ -87,6 +92,11 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         Publishing publishing = publishingByTopic.getOrDefault(topicKeyResolver.apply(topic), defaultPublishing);
         if (publishing == Publishing.DURABLE || isDurable.test(topic, options)) {
             return payloadSerializer.publish(topic, payload, options, Envelope.MAX_PAYLOAD_BYTES, this::publishDurably);
+        }
+        Throwable failure = isStarted ? null : startFailure.get();
+        if (failure != null) {
+            String detail = "The links could not start. Correct the cause; this instance keeps trying.";
+            throw refusalFactory.create(topic, Reason.NOT_JOINED, detail, failure);
         }
         return publishing == Publishing.NOW
                 ? target.publish(topic, payload, options)

@@ -14,7 +14,10 @@ public interface Mailbox {
     /** {@return the address of this process: 32 random hexadecimal digits} */
     String address();
 
-    /** Starts delivering the messages for this process to a receiver, which must not block. */
+    /**
+     * Starts delivering the messages for this process to a receiver, which must not block. May be called again after it
+     * has failed.
+     */
     void open(Consumer<String> receiver);
 
     /** Sends the packets in order, using few store calls. */

@@ -126,8 +126,9 @@ final class StoreTransport implements Transport {
 
     @Override
     public void listen(Acceptor acceptor) {
-        directTransport.listen(acceptor);
+        // If the store fails, the port stays closed and this call can be repeated
         mailbox.open(text -> received(text, acceptor));
+        directTransport.listen(acceptor);
     }
 
     @Override

@@ -58,6 +58,7 @@ public final class DurableTopics {
         if (topics.lacksTables()) {
             return broadcast;
         }
+        topics.registerReceivers();
         keptDeadLetters.include(backlogs);
         return new LogSynchronizer(broadcast, topics, backlogs);
     }

@@ -42,6 +42,7 @@ final class LocalTopics {
     final Map<String, DurableTopic> topicsByName = new ConcurrentSkipListMap<>();
 
     private final SerialTask heartbeatTask;
+    private final boolean needsReceivers;
 
     /** Null until the database has responded. */
     private volatile @Nullable Boolean hasTables;
@@ -68,7 +69,12 @@ final class LocalTopics {
         this.healthySince = context.time().nanos();
         this.lastHeartbeatAt = healthySince;
         topics.forEach(topic -> topicsByName.put(topic, new DurableTopic(topic, context, links, executor)));
-        if (mayHaveTables()) {
+        needsReceivers = mayHaveTables();
+    }
+
+    /** Not in the constructor, because its caller may reject the tables and try again with the same channel. */
+    void registerReceivers() {
+        if (needsReceivers) {
             links.registerReceiver(
                     topic -> Optional.ofNullable(topicsByName.get(topic)).ifPresent(DurableTopic::wake));
             waivers.registerReceiver();

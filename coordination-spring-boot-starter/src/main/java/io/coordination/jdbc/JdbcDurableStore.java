@@ -94,7 +94,7 @@ public final class JdbcDurableStore implements AutoCloseable {
      */
     public Optional<String> findHeadersProblem() {
         return Stream.of(outbox.headers, tables.headers)
-                .filter(column -> !column.exists())
+                .filter(column -> !column.existsNow())
                 .map(HeadersColumn::describeMissing)
                 .findFirst();
     }
@@ -116,6 +116,10 @@ public final class JdbcDurableStore implements AutoCloseable {
     /** {@return the store interfaces backed by these tables} */
     public DurableStore store() {
         return store;
+    }
+
+    public OwnConnections connections() {
+        return connections;
     }
 
     @Override

@@ -290,6 +290,10 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         return changes.cleanUp(orphanedEnds.findInNextPage());
     }
 
+    public OwnConnections connections() {
+        return connections;
+    }
+
     @Override
     public void close() {
         connections.close();

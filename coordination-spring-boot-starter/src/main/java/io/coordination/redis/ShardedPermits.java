@@ -12,7 +12,9 @@ import java.util.stream.IntStream;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * Searches for a free permit in a Redis with shards, where the permits of a lock are in different hash slots. If the first permit is busy or its slot is moving, one round trip checks all the others, and a second one acquires a free permit.
+ * Searches for a free permit in a Redis with shards, where the permits of a lock are in different hash slots. If the
+ * first permit is busy or its slot is moving, one round trip checks all the others, and a second one acquires a free
+ * permit.
  *
  * @param acquireFirst acquires the lock of each request, or its first permit
  * @param checkFree finds out whether each lock is free

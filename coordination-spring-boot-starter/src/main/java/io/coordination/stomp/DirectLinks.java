@@ -27,6 +27,7 @@ public final class DirectLinks implements DirectTransport {
     private final @Nullable String advertised;
     private volatile MachineAddresses machineAddresses = MachineAddresses.detect();
     private volatile List<URI> addresses = List.of();
+    private volatile boolean hasListened;
 
     /**
      * Creates the links, which stay inactive until {@link #listen} is called.
@@ -55,6 +56,7 @@ public final class DirectLinks implements DirectTransport {
 
     @Override
     public void listen(Acceptor acceptor) {
+        hasListened = true;
         openPort(open -> open.listen(acceptor));
     }
 
@@ -70,7 +72,9 @@ public final class DirectLinks implements DirectTransport {
     @Override
     public void resume() {
         machineAddresses = MachineAddresses.detect();
-        openPort(StompTransport::resume);
+        if (hasListened) {
+            openPort(StompTransport::resume);
+        }
     }
 
     private void openPort(Consumer<StompTransport> opener) {

@@ -36,6 +36,7 @@ import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSettin
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.MissingDataSourceAnalyzer;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
+import io.coordination.spring.internal.UsedBeans;
 import io.coordination.spring.internal.stored.OnceListenerTopics;
 import io.coordination.spring.internal.stored.StoredTopics;
 import io.coordination.spring.message.JsonLibrary;
@@ -139,9 +140,13 @@ public final class CoordinationMessagesAutoConfiguration {
             subscribers.observeJoin(builder);
         }
         observers.orderedStream().forEach(builder::observer);
+        boolean startsLater = !links.isOpenAtStartup();
+        if (startsLater) {
+            builder.startFailure(links::failure);
+        }
         CrossInstanceSynchronizer synchronizer =
                 durable == null ? builder.build() : durable.around(builder.build(), keptDeadLetters);
-        return links.isOpen() ? synchronizer : subscribers.startOnFirstUse(synchronizer, links);
+        return startsLater ? subscribers.startOnFirstUse(synchronizer, links) : synchronizer;
     }
 
     /**
@@ -224,7 +229,11 @@ public final class CoordinationMessagesAutoConfiguration {
                 .behind(links)
                 .onFirstStart(() -> subscribers.getObject().start(isIsolated))
                 .keepAliveIf(() -> subscribers.getObject().hasSubscribers())
-                .onClose(() -> subscribers.getObject().finish());
+                .onClose(() -> subscribers.getObject().finish())
+                // A first message can no longer start the links, so it must be refused
+                .onCloseWithoutStart(() -> UsedBeans.of(context)
+                        .findAll(CrossInstanceSynchronizer.class)
+                        .forEach(CrossInstanceSynchronizer::close));
     }
 
     private static InvalidConfigurationPropertyValueException missingDatabaseException(

@@ -205,7 +205,7 @@ public final class DurableOperationsAutoConfiguration {
                 journal.close();
                 throw unusable;
             }
-
+            databases.ownConnections.add(journal.connections());
             return journal;
         }
     }

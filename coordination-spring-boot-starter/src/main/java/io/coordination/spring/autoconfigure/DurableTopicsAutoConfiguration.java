@@ -18,6 +18,7 @@ import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifec
 import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
 import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.autoconfigure.internal.messages.DurableTopicNames;
+import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.spring.internal.stored.StoredTopics;
 import java.util.HashSet;
@@ -63,7 +64,7 @@ import org.springframework.util.function.SingletonSupplier;
 @Conditional(JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class)
 @ConditionalOnSingleCandidate(JdbcOutbox.class)
 @EnableConfigurationProperties(CoordinationProperties.class)
-@Import(CommonConfiguration.class)
+@Import({CommonConfiguration.class, DataSources.class})
 public final class DurableTopicsAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(DurableTopicsAutoConfiguration.class);
@@ -74,8 +75,14 @@ public final class DurableTopicsAutoConfiguration {
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
     JdbcDurableStore coordinationDurableStore(
-            JdbcOutbox outbox, LocalInstance instance, ObjectProvider<PlatformTransactionManager> transactions) {
-        return new JdbcDurableStore(outbox, instance.cluster(), SingletonSupplier.of(transactions::getObject)::obtain);
+            JdbcOutbox outbox,
+            DataSources databases,
+            LocalInstance instance,
+            ObjectProvider<PlatformTransactionManager> transactions) {
+        JdbcDurableStore store =
+                new JdbcDurableStore(outbox, instance.cluster(), SingletonSupplier.of(transactions::getObject)::obtain);
+        databases.ownConnections.add(store.connections());
+        return store;
     }
 
     @Bean

@@ -2,7 +2,6 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
-import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.jdbc.internal.fence.JdbcFenceStore;
 import io.coordination.jdbc.internal.schema.Feature;
@@ -21,7 +20,6 @@ import io.coordination.spring.internal.fencing.TransactionFences;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -34,7 +32,6 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
@@ -63,21 +60,14 @@ public final class JdbcFencingAutoConfiguration {
 
     /** Closes the connections of all features when the context stops, as a checkpoint requires. */
     @Bean
-    @DependsOn("coordinationOwnConnectionsResumer")
-    CoordinationLifecycle coordinationOwnConnectionsLifecycle(ApplicationContext context) {
+    CoordinationLifecycle coordinationOwnConnectionsLifecycle(DataSources databases, ApplicationContext context) {
         return new CoordinationLifecycle(Phases.SOCKETS - 1, context)
                 .ignoreTestPauses()
-                .onEveryStart(OwnConnections::resumeAll)
+                .onEveryStart(databases.ownConnections::resume)
                 .onPause(() -> {
-                    OwnConnections.suspendAll();
+                    databases.ownConnections.suspend();
                     return CompletableFuture.completedFuture(true);
                 });
-    }
-
-    /** A context that is closed after a stop must not leave the connections of other contexts suspended. */
-    @Bean
-    DisposableBean coordinationOwnConnectionsResumer() {
-        return OwnConnections::resumeAll;
     }
 
     @Bean
@@ -107,7 +97,9 @@ public final class JdbcFencingAutoConfiguration {
         guard.forEach(initialized -> {});
         FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
         return new FenceSweeper(
-                new JdbcFenceStore(dataSource.getIfUnique(), table, waits), instance.time(), instance.scheduler());
+                new JdbcFenceStore(dataSource.getIfUnique(), table, waits, databases.ownConnections),
+                instance.time(),
+                instance.scheduler());
     }
 
     @Bean

@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.jdbc.internal.schema.TableInitializer;
@@ -40,7 +41,8 @@ class ConcurrentStartupTests {
     }
 
     private static void createTables(DataSource database, CyclicBarrier barrier) {
-        TableInitializer initializer = new TableInitializer(database, () -> {}, TableChange.ALL);
+        TableInitializer initializer =
+                new TableInitializer(BorrowedConnections.ofCaller(database), () -> {}, TableChange.ALL);
 
         try {
             barrier.await();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.jdbc.Postgres;
 import io.coordination.jdbc.UnknownDataSource;
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.jdbc.internal.schema.TableSet;
@@ -104,7 +105,7 @@ class StoreConnectionsTests {
         DriverManagerDataSource database =
                 new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
         Stream.of(Feature.LOCK, Feature.JOB)
-                .forEach(feature -> new TableInitializer(database, () -> {}, List.of())
+                .forEach(feature -> new TableInitializer(BorrowedConnections.ofCaller(database), () -> {}, List.of())
                         .create(new TableSet(feature, feature.defaultName)));
         return database;
     }
@@ -198,7 +199,8 @@ class StoreConnectionsTests {
     @Test
     void namedPoolThatTheApplicationAlsoUsesStarvesNoLockAndRollsBackStates() {
         try (HikariDataSource writer = pool(Postgres.start())) {
-            new TableInitializer(writer, () -> {}, List.of()).create(new TableSet(Feature.STATE, "coordination_state"));
+            new TableInitializer(BorrowedConnections.ofCaller(writer), () -> {}, List.of())
+                    .create(new TableSet(Feature.STATE, "coordination_state"));
             DataSource split = new LazyConnectionDataSourceProxy(writer);
             application
                     .withPropertyValues("coordination.jdbc.data-source=writer")

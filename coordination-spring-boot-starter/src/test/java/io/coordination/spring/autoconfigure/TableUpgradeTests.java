@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.jdbc.JobDatabases;
 import io.coordination.jdbc.ScriptGenerator;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.jdbc.internal.schema.TableChange.AddColumn;
@@ -44,7 +45,8 @@ class TableUpgradeTests {
     private static final String FAILED = "could not be updated";
 
     private static void initialize(DataSource database, String table, List<TableChange> changes) {
-        new TableInitializer(database, () -> {}, changes).create(new TableSet(Feature.FENCE, table));
+        new TableInitializer(BorrowedConnections.ofCaller(database), () -> {}, changes)
+                .create(new TableSet(Feature.FENCE, table));
     }
 
     private static DataSource withReleasedTable(String server, String table) {

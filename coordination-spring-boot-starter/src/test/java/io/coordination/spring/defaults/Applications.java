@@ -3,6 +3,8 @@ package io.coordination.spring.defaults;
 import io.coordination.jdbc.JobDatabases;
 import io.coordination.redis.RealRedis;
 import io.coordination.spring.autoconfigure.EnableStarter;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,6 +58,14 @@ final class Applications implements AfterEachCallback {
             new JdbcTemplate(new DriverManagerDataSource(server)).execute("create database " + name);
             return server.replaceFirst("(:\\d+/)\\w+", "$1" + name);
         });
+    }
+
+    static boolean isOpen(int port) {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            return socket.isConnected();
+        } catch (IOException refused) {
+            return false;
+        }
     }
 
     JdbcTemplate jdbc(String store) {

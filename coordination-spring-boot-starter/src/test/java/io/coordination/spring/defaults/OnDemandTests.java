@@ -1,21 +1,21 @@
 package io.coordination.spring.defaults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WithLock;
 import io.coordination.causal.CrossInstanceSynchronizer;
-import io.coordination.causal.MessageRefusedException;
 import io.coordination.causal.Subscriber;
 import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.StoreBackedInstances;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
@@ -25,16 +25,16 @@ import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationReport;
-import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
-import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
+import io.coordination.spring.autoconfigure.internal.store.LockConnections;
 import io.coordination.spring.internal.UsedBeans;
 import io.coordination.state.SharedStates;
 import io.coordination.stomp.FreePort;
-import java.io.IOException;
-import java.net.Socket;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
@@ -45,12 +45,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.util.Assert;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests that an application gets tables, connections, a port and links only for what it uses. */
 class OnDemandTests {
@@ -92,23 +96,41 @@ class OnDemandTests {
         }
     }
 
-    static class FailingStart {
+    /** Uses each feature that has connections of its own. */
+    static class Payments {
 
-        volatile boolean isBroken = true;
+        final List<String> paid = new CopyOnWriteArrayList<>();
 
-        @Bean
-        CoordinationLifecycle beforeTheLinks(StartGate links, ApplicationContext context) {
-            return new CoordinationLifecycle(Phases.PEERS - 1, context)
-                    .behind(links)
-                    .onFirstStart(() -> Assert.state(!isBroken, "Broken"));
+        @WithLock(name = "payment", key = "#p0")
+        @AtomicOperation(name = "pay", rollback = "refund", durable = true)
+        @Transactional
+        public void pay(long id) {}
+
+        void refund(long id) {}
+
+        @CausalListener(topic = "paid", oncePerApplication = true)
+        void onPaid(String id) {
+            paid.add(id);
+        }
+
+        List<String> paid() {
+            return paid;
         }
     }
 
-    private boolean isPortOpen() {
-        try (Socket socket = new Socket("127.0.0.1", port)) {
-            return socket.isConnected();
-        } catch (IOException refused) {
-            return false;
+    /** Routes by a tenant that new threads inherit. */
+    static class Tenants extends AbstractRoutingDataSource {
+
+        private static final ThreadLocal<String> CURRENT = new InheritableThreadLocal<>();
+
+        Tenants(@Value("${spring.datasource.url}") String url, @Value("${tenant.url}") String tenantUrl) {
+            setDefaultTargetDataSource(new DriverManagerDataSource(url));
+            setTargetDataSources(Map.of("acme", new DriverManagerDataSource(tenantUrl)));
+        }
+
+        @Override
+        protected Object determineCurrentLookupKey() {
+            return CURRENT.get();
         }
     }
 
@@ -142,7 +164,7 @@ class OnDemandTests {
 
         assertThat(report.scheduledJobs()).isNotNull();
         assertThat(report.peers()).isNull();
-        assertThat(isPortOpen()).isFalse();
+        assertThat(Applications.isOpen(port)).isFalse();
         assertThat(List.of(
                         Discovery.class,
                         CrossInstanceSynchronizer.class,
@@ -187,7 +209,7 @@ class OnDemandTests {
         List<String> received = applications.start(store, List.of(Board.class)).getBean(Board.class).received;
         ConfigurableApplicationContext publisher = applications.start(store, List.of(), portSetting);
         CrossInstanceSynchronizer messages = publisher.getBean(CrossInstanceSynchronizer.class);
-        assertThat(isPortOpen()).isFalse();
+        assertThat(Applications.isOpen(port)).isFalse();
 
         assertThat(messages.tryPublish("orders", "first")).isTrue();
         messages.publish("orders", "second");
@@ -207,26 +229,59 @@ class OnDemandTests {
                 .subscribe(Subscriber.of("orders", String.class, message -> received.add(message.payload())));
         publisher.getBean(CrossInstanceSynchronizer.class).publish("orders", "later");
 
-        assertThat(isPortOpen()).isTrue();
+        assertThat(Applications.isOpen(port)).isTrue();
         StoreBackedInstances.eventually(() -> assertThat(received).containsExactly("later"));
     }
 
     @Test
-    void failedStartRefusesCallersUntilItSucceeds() {
-        List<String> received = applications.start("H2", List.of(Board.class)).getBean(Board.class).received;
-        ApplicationContext publisher = applications.start("H2", List.of(FailingStart.class));
-        CrossInstanceSynchronizer messages = publisher.getBean(CrossInstanceSynchronizer.class);
+    void firstUseByATenantCreatesTheTablesInTheDefaultDatabase() {
+        Applications tenant = new Applications();
+        ApplicationContext instance =
+                applications.start("MARIADB", List.of(Tenants.class), "tenant.url=" + tenant.url("MARIADB"));
 
-        messages.publish("orders", "accepted");
-        assertThatThrownBy(() -> messages.subscribe(Subscriber.of("orders", String.class, message -> {})))
-                .hasRootCauseMessage("Broken");
-        assertThatThrownBy(() -> messages.publish("orders", "refused"))
-                .isInstanceOf(MessageRefusedException.class)
-                .hasRootCauseMessage("Broken");
+        Tenants.CURRENT.set("acme");
+        try {
+            instance.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                instance.getBean(CrossInstanceSynchronizer.class)
+                        .subscribe(Subscriber.of("orders", String.class, message -> {}));
+                assertThat(instance.getBean(SharedStates.class)).isNotNull();
+            });
+        } finally {
+            Tenants.CURRENT.remove();
+        }
 
-        publisher.getBean(FailingStart.class).isBroken = false;
+        assertThat(tenant.jdbc("MARIADB").queryForList("show tables", String.class))
+                .isEmpty();
+        assertThat(applications.jdbc("MARIADB").queryForList("show tables", String.class))
+                .contains("coordination_mailbox", "coordination_state");
+    }
 
-        StoreBackedInstances.eventually(() -> assertThat(received).containsExactly("accepted"));
+    @Test
+    void firstMessageAfterTheShutdownHasBegunIsRefused() {
+        ConfigurableApplicationContext instance = applications.start("H2", List.of());
+        CrossInstanceSynchronizer messages = instance.getBean(CrossInstanceSynchronizer.class);
+        List<Boolean> accepted = new ArrayList<>();
+        ((DefaultListableBeanFactory) instance.getBeanFactory())
+                .registerDisposableBean("farewell", () -> accepted.add(messages.tryPublish("orders", "late")));
+
+        instance.close();
+
+        assertThat(accepted).containsExactly(false);
+    }
+
+    @Test
+    void stoppedContextLeavesTheConnectionsOfAnotherOneOpen() throws SQLException {
+        ConfigurableApplicationContext stopped = applications.start("H2", List.of());
+        Connection connection = applications
+                .start("H2", List.of())
+                .getBean(LockConnections.class)
+                .dataSource()
+                .connections()
+                .execute(Purpose.OTHER, Duration.ofMinutes(1), used -> used);
+
+        stopped.stop();
+
+        assertThat(connection.isClosed()).isFalse();
     }
 
     @Test
@@ -267,16 +322,17 @@ class OnDemandTests {
         boolean isRedis = store.equals("REDIS");
         ConfigurableApplicationContext instance = applications.start(
                 store,
-                List.of(Orders.class, Board.class),
+                isRedis ? List.of(Orders.class, Board.class) : List.of(Orders.class, Board.class, Payments.class),
                 portSetting,
                 "coordination.defaults=" + defaults,
                 "coordination.store=" + (isRedis ? "redis" : "jdbc"));
         instance.getBean(Orders.class).ship(1);
-        assertThat(isPortOpen()).isTrue();
+        assertThat(Applications.isOpen(port)).isTrue();
+        instance.getBeanProvider(Payments.class).ifAvailable(payments -> payments.pay(1));
 
         instance.stop();
 
-        assertThat(isPortOpen()).isFalse();
+        assertThat(Applications.isOpen(port)).isFalse();
         if (!isRedis) {
             // As a background task does that was about to begin
             assertThat(instance.getBean(JdbcLeaseStore.class).hasRows(1_000)).isFalse();
@@ -289,7 +345,7 @@ class OnDemandTests {
         instance.start();
 
         instance.getBean(Orders.class).ship(1);
-        assertThat(isPortOpen()).isTrue();
+        assertThat(Applications.isOpen(port)).isTrue();
         applications
                 .start(store, List.of())
                 .getBean(CrossInstanceSynchronizer.class)

@@ -38,7 +38,7 @@ public final class BorrowedConnections implements Connections {
     }
 
     /** Returns connections that lead to the same database on every thread. */
-    static BorrowedConnections ofStore(DataSource dataSource) {
+    public static BorrowedConnections ofStore(DataSource dataSource) {
         DataSource target = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
         if (KnownDataSources.isKnown(target)) {
             return ofCaller(target);

@@ -13,11 +13,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,14 +43,6 @@ final class ConnectionPool implements AutoCloseable {
     /** How long the pool stays smaller after the database has refused a connection. */
     private static final long REFUSAL_DELAY = TimeUnit.MINUTES.toNanos(1);
 
-    /** The suspension ends by itself, because another application context in this process may still be running. */
-    private static final long MAXIMUM_SUSPENSION = TimeUnit.SECONDS.toNanos(30);
-
-    private static final long MAXIMUM_WAIT_FOR_CALLS = TimeUnit.SECONDS.toNanos(5);
-
-    /** Until this time, each call closes its connection. */
-    private static volatile long suspendedUntil = System.nanoTime();
-
     private record Entry(Connection connection, long openedAt, long usedAt) {
 
         boolean needsValidation() {
@@ -58,12 +50,9 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    /** All pools of this process, because a checkpoint concerns the whole process. */
-    private static final Set<ConnectionPool> POOLS =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
     private final SqlCall<Connection> opener;
     private final Duration idleTimeout;
+    private final BooleanSupplier isSuspended;
     private final SerialTask cleanup =
             SerialTask.standalone("Closing idle connections", "coordination-connections", this::closeUnused);
 
@@ -82,28 +71,19 @@ final class ConnectionPool implements AutoCloseable {
 
     private volatile boolean isClosed;
 
-    /** @param idleTimeout the time after which an unused connection is closed */
-    ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout) {
+    /**
+     * @param idleTimeout the time after which an unused connection is closed
+     * @param isSuspended whether each call must close its connection
+     */
+    ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout, BooleanSupplier isSuspended) {
         this.opener = opener;
         this.idleTimeout = idleTimeout;
-        POOLS.add(this);
+        this.isSuspended = isSuspended;
     }
 
-    /** Closes the connections of all pools, after waiting for the calls in progress. */
-    static void suspendAll() {
-        suspendedUntil = System.nanoTime() + MAXIMUM_SUSPENSION;
-        long deadline = System.nanoTime() + MAXIMUM_WAIT_FOR_CALLS;
-        for (ConnectionPool pool : POOLS.toArray(new ConnectionPool[0])) {
-            pool.awaitCalls(deadline);
-            pool.closeIdle(entry -> true);
-        }
-    }
-
-    static void resumeAll() {
-        suspendedUntil = System.nanoTime();
-    }
-
-    private void awaitCalls(long deadline) {
+    /** Closes the idle connections, and waits for the calls in progress until a deadline of {@link System#nanoTime}. */
+    void drain(long deadline) {
+        closeIdle(entry -> true);
         lock.lock();
         try {
             long remaining = deadline - System.nanoTime();
@@ -277,7 +257,7 @@ final class ConnectionPool implements AutoCloseable {
         idleConnections.addFirst(new Entry(entry.connection(), entry.openedAt(), System.nanoTime()));
         if (isClosed) {
             close();
-        } else if (System.nanoTime() - suspendedUntil < 0) {
+        } else if (isSuspended.getAsBoolean()) {
             closeIdle(idleEntry -> true);
         } else {
             cleanup.requestAfter(idleTimeout);

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -83,6 +84,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
 
     private volatile Runnable precondition = () -> {};
     private volatile Runnable onSwitch = () -> {};
+    private volatile BooleanSupplier isSuspended = () -> false;
     private final AtomicReference<@Nullable Route> route = new AtomicReference<>();
 
     /** How often a connection has led elsewhere. A route is checked again if this has risen since its check began. */
@@ -111,14 +113,18 @@ public final class OwnConnections implements Connections, AutoCloseable {
         this.onFallback = onFallback;
     }
 
-    /** Closes all dedicated connections of this process, including those of calls that are in progress or about to begin. */
-    public static void suspendAll() {
-        ConnectionPool.suspendAll();
+    /** Sets the condition under which each call closes its connection. */
+    void suspendIf(BooleanSupplier condition) {
+        isSuspended = condition;
     }
 
-    /** Lets calls keep their connections open again. */
-    public static void resumeAll() {
-        ConnectionPool.resumeAll();
+    /** See {@link ConnectionPool#drain}. */
+    void drain(long deadline) {
+        Route known = route.get();
+        ConnectionPool pool = known == null ? null : known.pool();
+        if (pool != null) {
+            pool.drain(deadline);
+        }
     }
 
     /** Sets a check that runs before each use, and throws an exception while the database must not be used. */
@@ -284,7 +290,8 @@ public final class OwnConnections implements Connections, AutoCloseable {
                 return "a connection opened with the pool's settings points to a different database or"
                         + " schema, or has different privileges";
             }
-            ConnectionPool pool = new ConnectionPool(() -> openVerified(expected), IDLE_TIMEOUT);
+            ConnectionPool pool =
+                    new ConnectionPool(() -> openVerified(expected), IDLE_TIMEOUT, () -> isSuspended.getAsBoolean());
             pool.add(connection);
             connection = null;
             install(new Route(origin, expected, pool, true, seenMismatches, System.nanoTime()));
@@ -304,6 +311,8 @@ public final class OwnConnections implements Connections, AutoCloseable {
         closePool(route.getAndSet(next));
         if (isClosed) {
             closePool(next);
+        } else if (isSuspended.getAsBoolean()) {
+            drain(System.nanoTime());
         }
         if (isSwitch) {
             log.info(

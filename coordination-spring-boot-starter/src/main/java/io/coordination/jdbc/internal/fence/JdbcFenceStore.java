@@ -3,6 +3,7 @@ package io.coordination.jdbc.internal.fence;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.internal.connection.CachedRead;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.ConnectionGroup;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Origin;
@@ -82,7 +83,7 @@ public final class JdbcFenceStore implements FenceStore {
     /** By physical connection, because tenants may share a URL but not their privileges. */
     private final Map<Connection, Boolean> reachesTable = Collections.synchronizedMap(new WeakHashMap<>());
 
-    public JdbcFenceStore(@Nullable DataSource dataSource, FenceTable table, FenceWaits waits) {
+    public JdbcFenceStore(@Nullable DataSource dataSource, FenceTable table, FenceWaits waits, ConnectionGroup group) {
         this.table = table;
         this.waits = waits;
         this.tables = new TableSet(Feature.FENCE, table.name());
@@ -98,6 +99,7 @@ public final class JdbcFenceStore implements FenceStore {
                     dialect -> null,
                     reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
             connections.onSwitch(setup::forget);
+            group.add(connections);
             home = new Home(
                     connections,
                     new Database(connections, TIMEOUT, tables),

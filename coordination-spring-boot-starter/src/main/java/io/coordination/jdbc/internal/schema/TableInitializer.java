@@ -1,7 +1,7 @@
 package io.coordination.jdbc.internal.schema;
 
 import io.coordination.jdbc.TableScript;
-import io.coordination.jdbc.internal.connection.BorrowedConnections;
+import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.DatabaseProduct;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,9 +54,8 @@ public final class TableInitializer implements AutoCloseable {
     private @Nullable Throwable outage;
 
     /** @param precondition runs before a table is created, and throws an exception if no table must be created */
-    public TableInitializer(DataSource dataSource, Runnable precondition, List<TableChange> changes) {
-        this.database = new Database(
-                BorrowedConnections.ofCaller(dataSource), Timeouts.DEFAULT_TIMEOUT, Database.Explainer.NONE);
+    public TableInitializer(Connections connections, Runnable precondition, List<TableChange> changes) {
+        this.database = new Database(connections, Timeouts.DEFAULT_TIMEOUT, Database.Explainer.NONE);
         this.precondition = precondition;
         this.changes = changes;
     }

@@ -38,6 +38,11 @@ public final class HeadersColumn {
         return exists.get();
     }
 
+    /** Like {@link #exists}, but does not trust an earlier result that the column is missing. */
+    public boolean existsNow() {
+        return Boolean.TRUE.equals(exists.getIfKnown()) || exists.refresh();
+    }
+
     /** Looks for a missing column again, at most once a minute. */
     public void refresh() {
         if (!exists() && System.nanoTime() - checkedAt > RECHECK_INTERVAL_NANOS) {

@@ -27,7 +27,8 @@ class ConnectionPoolTests {
                     createdConnections.add(connection);
                     return connection;
                 },
-                Duration.ofMillis(50));
+                Duration.ofMillis(50),
+                () -> false);
 
         Runnable useRenewalConnection = () -> hold(pool, Purpose.RENEWAL, () -> assertBusy(pool, Purpose.RENEWAL));
         hold(
@@ -46,7 +47,8 @@ class ConnectionPoolTests {
 
     @Test
     void threadThatHoldsAConnectionGetsNoSecondOne() {
-        try (var pool = new ConnectionPool(() -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1))) {
+        try (var pool = new ConnectionPool(
+                () -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1), () -> false)) {
             hold(
                     pool,
                     Purpose.OTHER,
@@ -57,7 +59,8 @@ class ConnectionPoolTests {
 
     @Test
     void readIsRepeatedIfItsIdleConnectionIsBroken() throws Exception {
-        try (var pool = new ConnectionPool(() -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1))) {
+        try (var pool = new ConnectionPool(
+                () -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1), () -> false)) {
             Connection broken = pool.execute(Purpose.OTHER, Duration.ZERO, connection -> connection);
             broken.close();
             long usedAt = System.nanoTime();
@@ -65,6 +68,24 @@ class ConnectionPoolTests {
 
             assertThat(pool.execute(Purpose.READ, Duration.ZERO, Connection::getSchema))
                     .isEqualTo("PUBLIC");
+        }
+    }
+
+    @Test
+    void drainWaitsForACallInProgress() throws Exception {
+        try (var pool = new ConnectionPool(
+                () -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1), () -> true)) {
+            Thread drain = new Thread(
+                    () -> pool.drain(System.nanoTime() + Duration.ofMinutes(1).toNanos()));
+
+            Connection used = pool.execute(Purpose.OTHER, Duration.ZERO, connection -> {
+                drain.start();
+                Awaitility.await().until(() -> drain.getState() == Thread.State.TIMED_WAITING);
+                return connection;
+            });
+
+            Awaitility.await().until(() -> !drain.isAlive());
+            assertThat(used.isClosed()).isTrue();
         }
     }
 

@@ -30,6 +30,7 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
     private final Runnable start = this::startComponent;
     private boolean hasStarted;
     private Runnable closingAction = () -> {};
+    private Runnable unstartedCloseAction = () -> {};
 
     /** Guarded by this object. */
     private @Nullable Thread keepAliveThread;
@@ -86,6 +87,12 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
 
     public CoordinationLifecycle onClose(Supplier<? extends CompletionStage<?>> action) {
         closeAction = action;
+        return this;
+    }
+
+    /** Sets an action that runs instead of that of {@link #onClose} if the gate has held back the start. */
+    public CoordinationLifecycle onCloseWithoutStart(Runnable action) {
+        unstartedCloseAction = action;
         return this;
     }
 
@@ -150,6 +157,9 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
         gate.withdraw(start);
         running = false;
         if (!isComponentRunning) {
+            if (closing) {
+                unstartedCloseAction.run();
+            }
             callback.run();
             return;
         }

@@ -18,6 +18,8 @@ import org.slf4j.event.Level;
 /**
  * Holds back the start of {@linkplain CoordinationLifecycle components} until they are needed. They then start in the order of their phases. A gate never closes again. Thread-safe.
  *
+ * <p>A start that fails is repeated, so it must do whatever can fail before it has any lasting effect.
+ *
  * <p>The bean of this type is the gate of the links, and of the components that use them.
  */
 public final class StartGate {
@@ -36,7 +38,11 @@ public final class StartGate {
 
     private final Executor worker = Workers.onDemand("coordination-start");
     private final AtomicBoolean isOpen = new AtomicBoolean();
-    private volatile @Nullable RuntimeException failure;
+    private volatile boolean hasHeldBack;
+    private volatile @Nullable Throwable failure;
+
+    /** While the context stops, a start that has failed is not repeated, because each attempt would delay the stop. */
+    private volatile boolean isStopping;
 
     /** Returns a gate that opens when the application uses the bean of this type. */
     public static StartGate openedBy(Class<?> type, UsedBeans beans) {
@@ -54,6 +60,11 @@ public final class StartGate {
         return isOpen.get();
     }
 
+    /** Whether the components start with the context, and not on their first use. */
+    public boolean isOpenAtStartup() {
+        return isOpen() && !hasHeldBack;
+    }
+
     /** Does not block. A start that fails is repeated in the background. */
     public void open() {
         if (!isOpen.get() && isOpen.compareAndSet(false, true) && !heldBack.isEmpty()) {
@@ -62,7 +73,7 @@ public final class StartGate {
     }
 
     /** Returns why the last attempt to start has failed, or null if it has not. */
-    public @Nullable RuntimeException failure() {
+    public @Nullable Throwable failure() {
         return failure;
     }
 
@@ -81,31 +92,40 @@ public final class StartGate {
                     + MAX_WAIT_SECONDS + " s, or the caller was interrupted. Try again.");
         }
         try {
-            runStarts();
-        } catch (RuntimeException cause) {
-            throw new IllegalStateException(
-                    "The links to the other instances could not start. Correct the cause, and try again.", cause);
+            tryStarts();
+            if (failure != null) {
+                throw new IllegalStateException(
+                        "The links to the other instances could not start. Correct the cause, and try again.", failure);
+            }
         } finally {
             lock.unlock();
         }
     }
 
     private void startUntilSuccessful() {
-        for (int attempt = 1; !heldBack.isEmpty(); attempt++) {
-            lock.lock();
-            try {
-                runStarts();
-                return;
-            } catch (RuntimeException cause) {
-                log.atLevel(attempt == 1 ? Level.ERROR : Level.DEBUG)
-                        .setCause(cause)
-                        .log(
-                                "A feature could not start on its first use. This instance tries again every {} s.",
-                                RETRY_DELAY.toSeconds());
-            } finally {
-                lock.unlock();
-            }
+        tryStarts();
+        while (failure != null && !isStopping) {
             LockSupport.parkNanos(RETRY_DELAY.toNanos());
+            tryStarts();
+        }
+    }
+
+    private void tryStarts() {
+        boolean isRetry = false;
+        lock.lock();
+        try {
+            isRetry = failure != null;
+            if (!isRetry || !isStopping) {
+                runStarts();
+            }
+        } catch (RuntimeException | Error cause) {
+            log.atLevel(isRetry ? Level.DEBUG : Level.ERROR)
+                    .setCause(cause)
+                    .log(
+                            "A feature could not start on its first use. This instance tries again every {} s while it runs.",
+                            RETRY_DELAY.toSeconds());
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -117,7 +137,7 @@ public final class StartGate {
                 heldBack.remove(start);
                 failure = null;
             }
-        } catch (RuntimeException cause) {
+        } catch (RuntimeException | Error cause) {
             failure = cause;
             throw cause;
         }
@@ -136,25 +156,33 @@ public final class StartGate {
     void pass(Runnable start) {
         lock.lock();
         try {
+            isStopping = false;
             heldBack.add(start);
             if (isOpen()) {
                 runStarts();
+            } else {
+                hasHeldBack = true;
             }
         } finally {
             lock.unlock();
         }
     }
 
-    /** Cancels a start that is held back. If the gate has just opened, waits for that start instead. */
+    /**
+     * Cancels a start that is held back. If the gate has just opened, completes it instead. The start never runs after
+     * this method has returned.
+     */
     void withdraw(Runnable start) {
+        isStopping = true;
+        boolean isWithinStart = lock.isHeldByCurrentThread();
+        lock.lock();
         try {
-            if (isOpen() && failure == null) {
-                openAndAwait();
+            if (isOpen() && !isWithinStart) {
+                tryStarts();
             }
-        } catch (IllegalStateException notStarted) {
-            log.warn("A feature is stopping before it has started.", notStarted);
-        } finally {
             heldBack.remove(start);
+        } finally {
+            lock.unlock();
         }
     }
 }

@@ -3,7 +3,6 @@ package io.coordination.spring.autoconfigure.internal.messages;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
 import io.coordination.causal.MessageId;
-import io.coordination.causal.MessageRefusedException;
 import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
@@ -30,14 +29,6 @@ final class OnDemandSynchronizer implements CrossInstanceSynchronizer {
     /** Does not wait for the links. A message is sent once this instance has joined, if its publisher allows any wait. */
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        RuntimeException failure = links.failure();
-        if (failure != null) {
-            throw new MessageRefusedException(
-                    MessageRefusedException.Reason.NOT_JOINED,
-                    "A message to the topic \"" + topic
-                            + "\" was not published, because the links could not start. Correct the cause; this instance keeps trying.",
-                    failure);
-        }
         links.open();
         boolean wouldBeRefused = options.waitAtMost().isZero() && isStarting.getAsBoolean();
         return target.publish(topic, payload, wouldBeRefused ? options.withWaitAtMost(Duration.ofNanos(1)) : options);

@@ -1,6 +1,9 @@
 package io.coordination.spring.autoconfigure.internal.store;
 
 import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
+import io.coordination.jdbc.internal.connection.ConnectionGroup;
+import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Session;
@@ -46,6 +49,9 @@ public final class DataSources implements AutoCloseable {
 
     /** The application that owns the rows in tables shared by several applications. */
     public final String application;
+
+    /** Each feature adds the connections that it opens beside the application's pool. */
+    public final ConnectionGroup ownConnections = new ConnectionGroup();
 
     private final String journalTable;
     private final boolean isOnDemand;
@@ -158,7 +164,17 @@ public final class DataSources implements AutoCloseable {
     /** Its initializer creates no table if the application stores locks with JDBC, and their database does not support them. */
     public TableInitializer initializer(DataSource dataSource) {
         return initializers.computeIfAbsent(
-                dataSource, key -> new TableInitializer(dataSource, this::requireLockSupport, TableChange.ALL));
+                dataSource,
+                key -> new TableInitializer(
+                        connectionsForSetup(dataSource), this::requireLockSupport, TableChange.ALL));
+    }
+
+    /**
+     * A feature that starts on demand may do so on the thread of any tenant, which must not decide where its tables are
+     * created.
+     */
+    private Connections connectionsForSetup(DataSource dataSource) {
+        return isOnDemand ? BorrowedConnections.ofStore(dataSource) : BorrowedConnections.ofCaller(dataSource);
     }
 
     /** Creates the tables of a feature if {@code initialize-schema} asks for that. Returns whether it does. */

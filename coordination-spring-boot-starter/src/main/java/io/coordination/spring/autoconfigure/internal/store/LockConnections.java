@@ -27,7 +27,7 @@ public record LockConnections(DedicatedConnections dataSource) implements AutoCl
         TableInitializer initializer = databases.initializer(source);
         TableSet tables = databases.tables(Feature.LOCK);
         connections.connections().requireFirst(() -> initializer.requireCreated(tables));
-
+        databases.ownConnections.add(connections.connections());
         return new LockConnections(connections);
     }
 

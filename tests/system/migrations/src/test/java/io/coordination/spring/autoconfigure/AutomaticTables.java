@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.jdbc.internal.schema.TableInitializer;
@@ -17,7 +18,7 @@ public final class AutomaticTables {
     public static void create(DataSource dataSource) {
         for (Feature feature : Feature.values()) {
 
-            new TableInitializer(dataSource, () -> {}, TableChange.ALL)
+            new TableInitializer(BorrowedConnections.ofCaller(dataSource), () -> {}, TableChange.ALL)
                     .create(new TableSet(feature, feature.defaultName));
         }
     }
