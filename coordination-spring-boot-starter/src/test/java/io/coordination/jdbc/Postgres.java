@@ -36,6 +36,8 @@ public final class Postgres {
     private static PGSimpleDataSource database(String name) {
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(URL.formatted(port, name));
+        // Also gives the URL a query with every version of the driver, so that tests can append to it
+        database.setConnectTimeout(60);
         // Many applications set this, so the second run checks that no statement depends on the type of a text
         if (ServerProgram.isEnabled()) {
             database.setStringType("unspecified");
