@@ -16,6 +16,9 @@ box-office:
 coordination:
   defaults: v2
   node-id: ${box}
+  caches:
+    # Without this, a price change on one instance leaves the old price in the caches of the others.
+    names: prices
   websocket:
     # Seat changes reach the browsers of all instances.
     span-instances: true
@@ -35,6 +38,11 @@ coordination:
 spring:
   application:
     name: box-office
+  cache:
+    type: caffeine
+    cache-names: prices
+    caffeine:
+      spec: maximumSize=1000,recordStats
   datasource:
     # An in-memory database that all instances in this JVM share. Each start resets the seats.
     url: jdbc:h2:mem:box-office;DB_CLOSE_DELAY=-1

@@ -72,3 +72,6 @@ create table if not exists timeline_entry (
 
 create index if not exists timeline_entry_of_request on timeline_entry (request_key);
 create index if not exists timeline_entry_by_age on timeline_entry (written_at);
+
+-- What the box office sells besides tickets. Each instance caches these prices.
+create table if not exists price as select cast('programme' as varchar(60)) as article, 500 as cents;

@@ -29,6 +29,7 @@ class FileCyclesTests {
             "Transition TransitionBuilder TransitionContext",
             // Value types whose public signatures refer to each other, and their validators
             "AsyncOperationBody Dependency DependencyOrder InterceptedCall Operation OperationBody OperationContext OperationHandle OperationInterceptor OperationReport RollbackReport",
+            "CacheRegion CacheSlot",
             "CoordinationProperties PeerRules PropertyRules",
             "LockNotAcquiredException Refusal",
             "TransitionFailedException TransitionResult",

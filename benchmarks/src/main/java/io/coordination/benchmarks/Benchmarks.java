@@ -1,6 +1,7 @@
 package io.coordination.benchmarks;
 
 import io.coordination.benchmarks.browsers.BrowsersSuite;
+import io.coordination.benchmarks.caches.CachesSuite;
 import io.coordination.benchmarks.clock.ClocksSuite;
 import io.coordination.benchmarks.footprint.Footprint;
 import io.coordination.benchmarks.footprint.GrowthSuite;
@@ -84,6 +85,7 @@ public final class Benchmarks {
         benchmarks.put("jobs", () -> new JobsSuite(rounds, System.getenv()).run());
         benchmarks.put("copies", () -> new DiscoverySuite(System.getenv()).run());
         benchmarks.put("browsers", () -> new BrowsersSuite(rounds).run());
+        benchmarks.put("caches", () -> new CachesSuite(rounds).run());
         benchmarks.put("page", PageSuite::run);
         benchmarks.put("states", () -> new StateSuite(comparison).run());
         benchmarks.put("failover", () -> new FailoverSuite(5 * rounds).run());

@@ -44,6 +44,11 @@ public final class Servers implements Closeable {
         return store.properties(registerRelay(new DelayingRelay(port(store, database), delay, tap)), database);
     }
 
+    /** Returns a port that leads to the given one, with the default delay. */
+    public int delayed(int port) throws IOException {
+        return registerRelay(new DelayingRelay(port, DEFAULT_DELAY, null));
+    }
+
     private int registerRelay(DelayingRelay relay) {
         closeables.push(relay);
         return relay.port();

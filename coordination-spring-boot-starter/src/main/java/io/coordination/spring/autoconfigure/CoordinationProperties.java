@@ -48,6 +48,7 @@ import org.springframework.validation.Validator;
  * @param enabled Whether the starter is active. If not, it has no beans, and annotated methods run without coordination.
  * @param onDemand Whether features, their tables and the links between instances start only when the application uses them.
  * @param problemDetails Whether a web request that fails on a busy lock, a full queue or an unavailable store gets status 409 or 503, unless the application handles the exception.
+ * @param caches Settings for Spring caches.
  */
 @ConfigurationProperties(prefix = "coordination", ignoreUnknownFields = false)
 public record CoordinationProperties(
@@ -67,7 +68,8 @@ public record CoordinationProperties(
         @NestedConfigurationProperty @DefaultValue JobProperties jobs,
         @DefaultValue("true") boolean enabled,
         @DefaultValue("false") boolean onDemand,
-        @DefaultValue("false") boolean problemDetails)
+        @DefaultValue("false") boolean problemDetails,
+        @NestedConfigurationProperty @DefaultValue CoordinationCacheProperties caches)
         implements Validator {
 
     @ConstructorBinding
@@ -104,7 +106,8 @@ public record CoordinationProperties(
                 new JobProperties(false, null, false),
                 true,
                 false,
-                false);
+                false,
+                new CoordinationCacheProperties(List.of()));
     }
 
     /** Creates properties with default values for {@code websocket}, {@code sideBySide} and {@code page}. */

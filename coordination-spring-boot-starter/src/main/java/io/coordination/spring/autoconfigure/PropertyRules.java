@@ -47,6 +47,12 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         properties.election().groups().forEach(this::check);
         check(properties.jdbc());
         check(properties.redis());
+        if (properties.caches().names().stream()
+                .anyMatch(name -> name.contains("${") || name.contains("*") && name.length() > 1)) {
+            reject(
+                    "caches.names",
+                    "Each name must be the exact name of a cache, or * for all caches. Patterns and unresolved placeholders match no cache.");
+        }
         if (properties.page().slow().isNegative()) {
             reject("page.slow", "The duration must be 0s or more.");
         }

@@ -14,6 +14,7 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.redis.RedisWakeUps;
 import io.coordination.spring.internal.UsedBeans;
+import io.coordination.spring.internal.cache.CoordinatedCaches;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.state.AtomicStateManager;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -82,6 +83,9 @@ public final class MetersBinding implements SmartInitializingSingleton {
             WebSocketMeters.bind(beans, new Meters(registry, "coordination.websocket."));
         }
 
+        if (beans.containsBean("coordinationCaches")) {
+            CacheMeters.bind(beans.getBean(CoordinatedCaches.class), registry);
+        }
         bindMessages(registry);
         whenUsed(
                 InstanceCoordinator.class,

@@ -40,6 +40,7 @@ record Overview(
         List<Snapshot.Leader> leaders,
         List<Snapshot.Operation> operations,
         List<Snapshot.State> states,
+        List<Snapshot.CacheRow> caches,
         List<DeadLetterRow> deadLetters,
         List<Event> timeline,
         List<MergedEvent> events,
@@ -114,6 +115,12 @@ record Overview(
                         .limit(MAX_ROWS)
                         .toList(),
                 flatten(allSnapshots, Snapshot::states).limit(MAX_ROWS).toList(),
+                flatten(
+                                allSnapshots,
+                                snapshot -> Objects.requireNonNullElse(snapshot.caches(), List.<Snapshot.CacheRow>of()))
+                        .sorted(Comparator.comparing(Snapshot.CacheRow::name).thenComparing(Snapshot.CacheRow::node))
+                        .limit(MAX_ROWS)
+                        .toList(),
                 flatten(allSnapshots, Snapshot::deadLetters).limit(MAX_ROWS).toList(),
                 events.stream().limit(MAX_ROWS).toList(),
                 MergedEvent.merge(events, MAX_ROWS),

@@ -1,9 +1,12 @@
 package io.coordination.spring.page;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.coordination.cache.internal.CacheCounts;
+import io.coordination.cache.internal.ClearReason;
 import io.coordination.spring.actuate.Diagnosis;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     durable operations
  * @param jobGroup the same for instances with the same jobs; null if the instance has no jobs
  * @param activity null if the instance runs release 0.2
+ * @param caches null if the instance runs release 0.3 or older
  */
 record Snapshot(
         String node,
@@ -40,7 +44,8 @@ record Snapshot(
         List<Problem> problems,
         @Nullable Long recovered,
         @Nullable String jobGroup,
-        @Nullable Activity activity) {
+        @Nullable Activity activity,
+        @Nullable List<CacheRow> caches) {
 
     /**
      * Returns a copy for a page whose actions are disabled. Such a page must not expose the tokens of other instances.
@@ -73,7 +78,8 @@ record Snapshot(
                         .toList(),
                 recovered,
                 jobGroup,
-                activity);
+                activity,
+                caches);
     }
 
     record Link(
@@ -144,6 +150,20 @@ record Snapshot(
             @Nullable String thread) {}
 
     record State(String node, String name, String state, long version) {}
+
+    /** @param clears the number of clears by their reason */
+    record CacheRow(String node, String name, long sent, long received, long discardedLoads, Map<String, Long> clears) {
+
+        static CacheRow of(String node, String name, CacheCounts counts) {
+            Map<String, Long> clears = new LinkedHashMap<>();
+            for (ClearReason reason : ClearReason.values()) {
+                clears.put(reason.label(), counts.clears(reason).sum());
+            }
+            clears.values().removeIf(count -> count == 0);
+            return new CacheRow(
+                    node, name, counts.sent.sum(), counts.received.sum(), counts.discardedLoads.sum(), clears);
+        }
+    }
 
     record DeadLetterRow(String node, String subscriber, String topic, String message, String failure) {}
 

@@ -18,6 +18,7 @@ import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.LockTotals;
 import io.coordination.spring.actuate.internal.Phrases;
 import io.coordination.spring.actuate.internal.WorkProblems;
+import io.coordination.spring.internal.cache.CoordinatedCaches;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.DeadLetterRow;
 import io.coordination.spring.page.Snapshot.Link;
@@ -98,6 +99,7 @@ record SnapshotReader(
                 Stream.of(
                                 diagnosis.findings(totals).stream().map(this::problem),
                                 deadLetterProblems(deadLetters),
+                                cacheProblems(),
                                 rollbackProblems())
                         .flatMap(problems -> problems)
                         .limit(maxRows)
@@ -108,7 +110,12 @@ record SnapshotReader(
                         .findFirst()
                         .orElse(null),
                 beansOfType(ScheduledJobs.class).findFirst().map(this::jobGroup).orElse(null),
-                sampler.read(maxRows));
+                sampler.read(maxRows),
+                beansOfType(CoordinatedCaches.class)
+                        .flatMap(caches -> caches.counts().entrySet().stream())
+                        .limit(maxRows)
+                        .map(cache -> Snapshot.CacheRow.of(node, cache.getKey(), cache.getValue()))
+                        .toList());
     }
 
     /**
@@ -201,6 +208,16 @@ record SnapshotReader(
                             Action.of(Action.REDELIVER_IN_MEMORY, node, last.subscriber(), token),
                             "For that, " + PageText.endpointHint("deadletters", node));
                 });
+    }
+
+    private Stream<Problem> cacheProblems() {
+        return beansOfType(CoordinatedCaches.class)
+                .flatMap(caches -> Stream.ofNullable(caches.coordinator().problem()))
+                .map(problem -> Problem.of(
+                        "caches " + problem,
+                        "Caches are cleared every 5 s, because evictions may be missed.",
+                        problem,
+                        Map.of("Reported by", node)));
     }
 
     private Stream<Problem> rollbackProblems() {

@@ -135,6 +135,15 @@ const deadLetters = (label, all) => table(label, all, {
   Actions: (it) => buttons(it.actions ?? [], `${it.message} for ${it.subscriber}.`),
 });
 
+const caches = (all) => table('Caches', all, {
+  Cache: (it) => it.name,
+  Instance: (it) => it.node,
+  'Evictions sent': (it) => number(it.sent),
+  'Evictions received': (it) => number(it.received),
+  'Discarded loads': (it) => number(it.discardedLoads),
+  Clears: (it) => Object.entries(it.clears).map(([reason, count]) => `${reason.replaceAll('-', ' ')}: ${number(count)}`).join(', ') || '0',
+});
+
 const instances = (all) => table('Instances', all, {
   Instance: (it) => it.node,
   State: (it) => (it.answers ? badge('up', 'good') : badge('not responding', 'bad')),
@@ -180,6 +189,7 @@ const sections = (all) => ({
   durableListeners: durableListeners(all.durableListeners),
   storedDeadLetters: deadLetters('Stored dead letters', all.storedDeadLetters),
   deadLetters: deadLetters('Dead letters in memory', all.deadLetters),
+  caches: caches(all.caches ?? []),
   instances: instances(all.instances),
   leaders: leaders(all.leaders),
   states: states(all.states),

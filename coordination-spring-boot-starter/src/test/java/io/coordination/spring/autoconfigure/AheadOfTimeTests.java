@@ -72,7 +72,14 @@ class AheadOfTimeTests {
         List<Path> classPath = new ArrayList<>(IsolatedClassPath.testClassPath());
         classPath.add(generatedDirectory);
         assertThat(IsolatedClassPath.call(classPath, TicketOffice.class, "useGenerated"))
-                .containsExactly("reserved A12", "refunded 12", "no money for 12", "sold 12", "1 lease in jdbc", "UP");
+                .containsExactly(
+                        "reserved A12",
+                        "refunded 12",
+                        "no money for 12",
+                        "sold 12",
+                        "1 lease in jdbc",
+                        "UP",
+                        "cached [1, 1, 2]");
     }
 
     @Test

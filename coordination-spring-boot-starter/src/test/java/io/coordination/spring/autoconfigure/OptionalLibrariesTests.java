@@ -42,6 +42,8 @@ class OptionalLibrariesTests {
     private static final List<String> CONTEXT_PROPAGATION = List.of("context-propagation");
     private static final List<String> VALIDATION =
             List.of("jakarta.validation", "hibernate-validator", "spring-boot-validation");
+    private static final List<String> CACHES =
+            List.of("spring-context-support", "caffeine-", "jcache-", "cache-api", "spring-data-redis");
     private static final List<String> ADAPTERS = List.of("shedlock-", "spring-integration-");
 
     @Test
@@ -105,6 +107,7 @@ class OptionalLibrariesTests {
                         JACKSON,
                         CONTEXT_PROPAGATION,
                         VALIDATION,
+                        CACHES,
                         ADAPTERS)))
                 .contains(
                         "coordinationLockManagerLifecycle",

@@ -67,6 +67,7 @@ final class PropertiesPage {
         headings.put("coordination.jdbc", "Database\n\nSee [stores.md](stores.md#database).");
         headings.put("coordination.redis", "Redis\n\nSee [stores.md](stores.md#redis).");
         headings.put("coordination.jobs", "Jobs\n\nSee [jobs.md](jobs.md).");
+        headings.put("coordination.caches", "Caches\n\nSee [caches.md](caches.md).");
         headings.put("coordination.operations", "Operations\n\nSee [operations.md](operations.md).");
         headings.put("coordination.messages", "Messages\n\nSee [messages.md](messages.md).");
         headings.put("coordination.election", "Elections\n\nSee [election.md](election.md).");

@@ -11,14 +11,41 @@ import io.coordination.operation.Operation;
 import java.util.List;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
 
 /**
- * An application that acquires a lock, runs an operation and sends itself a message. It references no optional library,
+ * An application that acquires a lock, runs an operation, uses a cache and sends itself a message. It references no optional library,
  * so it can run on reduced classpaths.
  */
 @EnableAutoConfiguration
+@EnableCaching
+@Import({ConcurrentMapCacheManager.class, SmallApplication.Counter.class})
 public class SmallApplication {
+
+    static class Counter {
+        private int loads;
+
+        @Cacheable("counts")
+        public int load() {
+            return ++loads;
+        }
+
+        @CacheEvict("counts")
+        public void evict() {}
+
+        /** Returns 1, 1 and 2 if the cache works. */
+        static List<Integer> use(Counter counter) {
+            int first = counter.load();
+            int cached = counter.load();
+            counter.evict();
+            return List.of(first, cached, counter.load());
+        }
+    }
 
     private volatile String received = "";
 
@@ -34,6 +61,7 @@ public class SmallApplication {
                 "--spring.main.web-application-type=none",
                 "--spring.main.banner-mode=off",
                 "--coordination.store=local",
+                "--coordination.caches.names=counts",
                 "--spring.datasource.generate-unique-name=true",
                 "--management.endpoints.web.exposure.include=*",
                 "--management.endpoints.jmx.exposure.include=*",
@@ -51,6 +79,9 @@ public class SmallApplication {
                     .join();
             if (!context.getBean(SmallApplication.class).received.equals("hello")) {
                 throw new IllegalStateException("The message was not handled.");
+            }
+            if (!Counter.use(context.getBean(Counter.class)).equals(List.of(1, 1, 2))) {
+                throw new IllegalStateException("The cache does not work.");
             }
             return List.of(context.getBeanDefinitionNames()).stream()
                     .filter(name -> name.startsWith("coordination"))

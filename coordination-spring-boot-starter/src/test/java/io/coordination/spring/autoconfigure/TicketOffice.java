@@ -16,9 +16,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.SpringProperties;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -37,6 +40,8 @@ import org.springframework.transaction.annotation.Transactional;
             "SimpleMetricsExport",
             "Observation"
         })
+@EnableCaching
+@Import({ConcurrentMapCacheManager.class, SmallApplication.Counter.class})
 public class TicketOffice {
 
     static ConfigurableApplicationContext start() {
@@ -48,6 +53,7 @@ public class TicketOffice {
                 "--spring.datasource.generate-unique-name=true",
                 "--management.endpoints.web.exposure.include=coordination,health",
                 "--coordination.store=jdbc",
+                "--coordination.caches.names=counts",
                 "--coordination.election.groups.expiry.priority=0");
     }
 
@@ -75,6 +81,8 @@ public class TicketOffice {
                             .healthForPath("coordination")
                             .getStatus()
                             .getCode());
+            desk.events()
+                    .add("cached " + SmallApplication.Counter.use(context.getBean(SmallApplication.Counter.class)));
             return List.copyOf(desk.events());
         }
     }

@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Starts instances of one application with the defaults v2, set up as in the README. Closes them after each test. */
-final class Applications implements AfterEachCallback {
+public final class Applications implements AfterEachCallback, AutoCloseable {
 
     @Configuration(proxyBeanMethods = false)
     @EnableStarter(with = {"Jackson", "TaskScheduling"})
@@ -43,13 +43,13 @@ final class Applications implements AfterEachCallback {
         }
     }
 
-    final String name = "shop_" + UUID.randomUUID().toString().replace("-", "");
+    public final String name = "shop_" + UUID.randomUUID().toString().replace("-", "");
 
     private final List<ConfigurableApplicationContext> running = new ArrayList<>();
     private final Map<String, String> urls = new HashMap<>();
 
     /** Returns the URL of a database that is empty at the start of the test. */
-    String url(String store) {
+    public String url(String store) {
         return urls.computeIfAbsent(store, key -> {
             if (store.equals("H2")) {
                 return "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;USER=sa";
@@ -68,12 +68,12 @@ final class Applications implements AfterEachCallback {
         }
     }
 
-    JdbcTemplate jdbc(String store) {
+    public JdbcTemplate jdbc(String store) {
         return new JdbcTemplate(new DriverManagerDataSource(url(store)));
     }
 
     /** @param store NONE, REDIS, or a database of {@link JobDatabases} */
-    ConfigurableApplicationContext start(String store, List<Class<?>> beans, String... properties) {
+    public ConfigurableApplicationContext start(String store, List<Class<?>> beans, String... properties) {
         SpringApplicationBuilder builder = new SpringApplicationBuilder(beans.toArray(Class<?>[]::new))
                 .sources(Base.class)
                 .web(WebApplicationType.NONE)
@@ -98,6 +98,11 @@ final class Applications implements AfterEachCallback {
 
     @Override
     public void afterEach(ExtensionContext context) {
+        close();
+    }
+
+    @Override
+    public void close() {
         running.forEach(ConfigurableApplicationContext::close);
     }
 }

@@ -149,7 +149,8 @@ class ReleasedPageMessagesTests {
                                 new Step(1.5, new Counts(2, 3, 4), new Gauges(5, 6, 7, 8L)),
                                 new Step(0, Counts.ZERO, Gauges.ZERO)),
                         new Gauges(9, 10, 11, 12L),
-                        List.of(new Contention("seat", "A-12", 13, 14, 15, 16))));
+                        List.of(new Contention("seat", "A-12", 13, 14, 15, 16))),
+                null);
     }
 
     private static JobsReport jobs() {

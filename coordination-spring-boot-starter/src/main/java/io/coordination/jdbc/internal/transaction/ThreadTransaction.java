@@ -213,6 +213,11 @@ public final class ThreadTransaction {
         return connection;
     }
 
+    /** Whether statements can still reach this transaction, as they do within a transaction of another manager. */
+    public boolean isConnectionBound() {
+        return connection != null && connection.isBound();
+    }
+
     /** Returns the object that a feature keeps for this transaction, and creates it on first use. */
     @SuppressWarnings("unchecked") // each key is used with one type
     public <T> T attribute(Object key, Function<ThreadTransaction, T> factory) {
@@ -413,7 +418,7 @@ public final class ThreadTransaction {
      * Corrects the status that Spring reports. That status depends on the type of the exception, and on whether a
      * rollback on a closed connection has failed.
      */
-    int correct(int reportedStatus) {
+    public int correct(int reportedStatus) {
         if (status == null || reportedStatus == TransactionSynchronization.STATUS_COMMITTED) {
             return reportedStatus;
         }

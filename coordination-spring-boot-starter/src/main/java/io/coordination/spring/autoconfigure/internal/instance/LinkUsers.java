@@ -38,6 +38,7 @@ public final class LinkUsers {
                 || !properties.election().groups().isEmpty()
                 || !properties.messages().durableTopics().isEmpty()
                 || properties.websocket().spanInstances()
+                || !properties.caches().names().isEmpty()
                 || beans.containsBeanDefinition("coordinationPageEndpoint")
                 || !BeanAnnotations.find(beans, CausalListener.class).isEmpty()
                 || !BeanAnnotations.find(beans, LeaderOnly.class).isEmpty()

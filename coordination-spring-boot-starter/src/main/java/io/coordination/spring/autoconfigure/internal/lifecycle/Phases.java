@@ -56,6 +56,9 @@ public final class Phases {
 
     public static final int PEERS = LOCKS - 1024;
 
+    /** Caches work for as long as the links do, because the components of all higher phases may evict entries. */
+    public static final int CACHES = PEERS + 1;
+
     /** Receivers of messages register before the links open. */
     public static final int RECEIVERS = PEERS - 1;
 

@@ -11,6 +11,7 @@ import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
+import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -35,11 +36,13 @@ public final class StarterHints implements RuntimeHintsRegistrar {
             "org.hibernate.Session",
             "org.postgresql.PGConnection",
             "org.springframework.boot.jdbc.DataSourceBuilder",
+            "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
             "org.springframework.integration.support.locks.DistributedLock",
             "org.springframework.integration.support.locks.LockRegistry",
             "org.springframework.jdbc.core.JdbcTemplate",
             "org.springframework.orm.jpa.EntityManagerHolder",
             "org.springframework.transaction.TransactionExecution",
+            "org.springframework.web.context.request.RequestContextHolder",
             "reactor.core.publisher.Mono",
             "redis.clients.jedis.Jedis",
             "tools.jackson.databind.json.JsonMapper");
@@ -65,6 +68,12 @@ public final class StarterHints implements RuntimeHintsRegistrar {
             hints.proxies().registerJdkProxy(Connection.class);
             hints.reflection().registerType(Connection.class, MemberCategory.INVOKE_PUBLIC_METHODS);
         });
+        ReflectionUtils.doWithLocalFields(SimpleKey.class, hints.reflection()::registerField);
+        hints.reflection()
+                .registerTypeIfPresent(
+                        classLoader,
+                        "org.springframework.data.redis.cache.RedisCache",
+                        MemberCategory.INVOKE_DECLARED_METHODS);
         ifPresent(Boot3HealthIndicator.TYPE, classLoader, hints.proxies()::registerJdkProxy);
         for (String name : Boot3HealthIndicator.REFLECTED) {
             hints.reflection()

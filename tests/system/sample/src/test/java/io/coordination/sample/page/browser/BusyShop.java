@@ -23,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -55,7 +56,8 @@ final class BusyShop implements AutoCloseable {
     }
 
     private static ConfigurableApplicationContext start(String node, Class<?>... extraBeans) {
-        return new SpringApplicationBuilder(Shop.class, Shop.Refunds.class, Tickets.class, Jobs.class)
+        return new SpringApplicationBuilder(
+                        Shop.class, Shop.Refunds.class, Tickets.class, Jobs.class, ConcurrentMapCacheManager.class)
                 .sources(extraBeans)
                 .properties(
                         "spring.config.name=shop",
@@ -66,6 +68,7 @@ final class BusyShop implements AutoCloseable {
                         "management.endpoint.coordinationpage.access="
                                 + (node.equals("web-3") ? "read-only" : "unrestricted"),
                         "coordination.store=jdbc",
+                        "coordination.caches.names=*",
                         "coordination.node-id=" + node,
                         "coordination.peers.address=127.0.0.1",
                         "coordination.election.groups.billing.priority=0",

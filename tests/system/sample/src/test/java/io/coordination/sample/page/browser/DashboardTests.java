@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
+import org.springframework.cache.CacheManager;
 
 /** Tests the layout of the Actuator page while every table contains rows with long keys. */
 class DashboardTests {
@@ -59,6 +60,8 @@ class DashboardTests {
         shop.exhaustPermits(LONG_KEY);
         shop.simulateBankFailure(LONG_KEY);
         shop.queueOperations(LONG_KEY);
+        shop.instance(2).getBean(CacheManager.class).getCache(LONG_KEY);
+        shop.instance(1).getBean(CacheManager.class).getCache(LONG_KEY).clear();
         shop.instance(1).getBean(CrossInstanceSynchronizer.class).publish("invoices", LONG_KEY);
     }
 
@@ -80,6 +83,11 @@ class DashboardTests {
     }
 
     @Test
+    void cachesShowEvictionsAndClears() {
+        page.awaitText("caches", "web-1 1 0 0 requested: 1.*web-2 0 1 0 requested: 1");
+    }
+
+    @Test
     void chartsAndContendedLocksCoverAllInstances() {
         page.awaitText("chart-waiters", "Waiters 3 now");
         page.awaitText("chart-queued", "Queued operations 2 now");
@@ -98,7 +106,7 @@ class DashboardTests {
         page.executeScript("document.querySelectorAll('details').forEach((details) => { details.open = true; })");
 
         assertThat(page.findAll("main table"))
-                .hasSize(11)
+                .hasSize(12)
                 .allSatisfy(table -> assertThat(table.getAriaRole()).isEqualTo("table"));
         assertThat(page.executeScript(FIND_CLIPPED_ELEMENTS)).isEqualTo(List.of());
     }

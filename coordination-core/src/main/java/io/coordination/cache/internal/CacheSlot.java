@@ -1,0 +1,22 @@
+package io.coordination.cache.internal;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One key in one region. Slots for the same entry are equal. Any thread may call the methods, which return when their
+ * change is visible. After an exception, the change may or may not have happened.
+ */
+public interface CacheSlot {
+
+    CacheRegion region();
+
+    /** The same for equal keys. A collision only causes a needless eviction. */
+    long keyHash();
+
+    /** Whether other instances compute the same hash. */
+    boolean isPortable();
+
+    void put(@Nullable Object value);
+
+    void remove();
+}

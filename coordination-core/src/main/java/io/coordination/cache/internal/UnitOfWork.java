@@ -1,0 +1,132 @@
+package io.coordination.cache.internal;
+
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back the cache changes of a transaction, or of a method call, until it has ended. A pure state machine: its
+ * methods return the changes to apply now. Thread-safe.
+ */
+public final class UnitOfWork {
+
+    public enum Outcome {
+        COMMITTED,
+        ROLLED_BACK,
+        /** Some or all of the data may have changed. */
+        UNKNOWN
+    }
+
+    private final @Nullable UnitOfWork parent;
+    private final long beganAt;
+    private final boolean isReadOnly;
+    private final ReentrantLock lock = new ReentrantLock();
+    private CacheChanges pending = new CacheChanges();
+    private @Nullable Outcome outcome;
+    private volatile boolean hasChanges;
+    private volatile boolean isIndependent;
+    private final AtomicInteger suspensions = new AtomicInteger();
+    private final int parentSuspensionsAtBegin;
+
+    /**
+     * @param parent the enclosing unit, whose uncommitted data this one can read or write
+     * @param beganAt a {@linkplain CacheCoordinator#now logical time} from before the unit's snapshot
+     */
+    public UnitOfWork(@Nullable UnitOfWork parent, long beganAt, boolean isReadOnly) {
+        this.parent = parent;
+        this.parentSuspensionsAtBegin = parent == null ? 0 : parent.suspensions.get();
+        this.beganAt = parent == null ? beganAt : Math.min(beganAt, parent.beganAt);
+        this.isReadOnly = isReadOnly && (parent == null || parent.isReadOnly);
+    }
+
+    public long beganAt() {
+        return beganAt;
+    }
+
+    /** Notes that data may have been committed regardless of the parent, so that evictions must not wait for it. */
+    public void markIndependent() {
+        isIndependent = true;
+    }
+
+    /** Notes that this transaction has made way for other work, which makes the running children independent. */
+    public void onSuspended() {
+        suspensions.incrementAndGet();
+    }
+
+    public boolean readsOnlyCommittedData() {
+        return isReadOnly && !hasChanges();
+    }
+
+    /** Whether this unit or a parent holds back any change. Takes no lock. */
+    public boolean hasChanges() {
+        return hasChanges || parent != null && parent.hasChanges();
+    }
+
+    public boolean evicts(CacheSlot slot) {
+        return withLock(() -> pending.evicts(slot)) || parent != null && parent.evicts(slot);
+    }
+
+    /** Returns the value that is held back for the slot. */
+    public Optional<CacheValue> find(CacheSlot slot) {
+        return withLock(() -> Optional.ofNullable(pending.values.get(slot))
+                .or(() -> parent == null || pending.evicts(slot) ? Optional.empty() : parent.find(slot)));
+    }
+
+    /** Adds changes. Those that arrive after the end share its outcome, except that their evictions always apply. */
+    public CacheChanges add(CacheChanges changes) {
+        return withLock(() -> {
+            boolean hasOnlyCommittedData = readsOnlyCommittedData() && !changes.hasEvictions();
+            pending.addAll(changes, beganAt);
+            if (outcome != null) {
+                return release(outcome == Outcome.ROLLED_BACK ? Outcome.UNKNOWN : outcome);
+            }
+            hasChanges = true;
+            return hasOnlyCommittedData ? release(Outcome.COMMITTED) : new CacheChanges();
+        });
+    }
+
+    /** Drops the values and keeps the evictions, because a part of the work was rolled back. */
+    public void onPartialRollback() {
+        withLock(() -> {
+            pending.discardValues(value -> true);
+            return true;
+        });
+    }
+
+    /** Returns a copy of the evictions that are held back. */
+    public CacheChanges evictions() {
+        return withLock(() -> pending.onlyEvictions());
+    }
+
+    /** Ends the unit. Only the first outcome counts. */
+    public CacheChanges end(Outcome result) {
+        return withLock(() -> {
+            outcome = outcome == null ? result : outcome;
+            return release(outcome);
+        });
+    }
+
+    private CacheChanges release(Outcome result) {
+        CacheChanges released = pending;
+        pending = new CacheChanges();
+        hasChanges = false;
+        released.discardValues(value -> result != Outcome.COMMITTED);
+        if (parent == null || released.isEmpty()) {
+            return result == Outcome.ROLLED_BACK ? new CacheChanges() : released;
+        }
+        CacheChanges due = parent.add(released);
+        boolean mayHaveCommitted = isIndependent || parent.suspensions.get() != parentSuspensionsAtBegin;
+        return mayHaveCommitted && due.isEmpty() ? released.onlyEvictions() : due;
+    }
+
+    private <T> T withLock(Supplier<T> step) {
+        lock.lock();
+        try {
+            return step.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

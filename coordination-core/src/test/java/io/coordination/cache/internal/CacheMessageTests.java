@@ -1,0 +1,62 @@
+package io.coordination.cache.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.coordination.ProcessId;
+import io.coordination.cache.internal.CacheMessage.Confirmation;
+import io.coordination.cache.internal.CacheMessage.Notice;
+import io.coordination.channel.Body;
+import io.coordination.channel.MalformedMessageException;
+import java.util.HexFormat;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CacheMessageTests {
+
+    private static final ProcessId ORIGIN = new ProcessId("a", 5);
+    private static final String NOTICE = "00" + "016105" + "03" + "0000000000000009" + "00" + "01" + "01"
+            + "0000000000000001" + "01" + "01" + "0000000000000002" + "01" + "ffffffffffffffff";
+
+    private static String hex(CacheMessage message) {
+        return HexFormat.of().formatHex(message.toBody().bytes());
+    }
+
+    private static CacheMessage read(String hex) throws MalformedMessageException {
+        return CacheMessage.read(Body.of(HexFormat.of().parseHex(hex)));
+    }
+
+    @Test
+    void messagesHaveTheDocumentedFormat() throws Exception {
+        Evictions evictions = new Evictions();
+        evictions.clear(1, ClearReason.TOO_MANY_KEYS);
+        evictions.evict(2, -1);
+
+        assertThat(hex(new Notice(ORIGIN, 9, 3, false, true, evictions))).isEqualTo(NOTICE);
+        assertThat(hex(read(NOTICE + "77"))).isEqualTo(NOTICE);
+        assertThat(read("01" + "016105" + "03" + "016207"))
+                .isEqualTo(new Confirmation(ORIGIN, new ProcessId("b", 7), 3));
+    }
+
+    @Test
+    void truncatedNoticeIsMalformed() {
+        assertThat(IntStream.range(0, NOTICE.length() / 2))
+                .allSatisfy(length -> assertThatExceptionOfType(MalformedMessageException.class)
+                        .isThrownBy(() -> read(NOTICE.substring(0, 2 * length))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 30, 5_000})
+    void anyNumberOfEvictionsFitsIntoOneMessage(int caches) throws Exception {
+        Evictions evictions = new Evictions();
+        IntStream.range(0, 100_000).forEach(key -> evictions.evict(1 + key % caches, key));
+
+        Notice received = (Notice) CacheMessage.read(new Notice(ORIGIN, 9, 3, false, false, evictions).toBody());
+
+        assertThat(IntStream.range(0, 100_000)
+                        .filter(key -> !received.evictions().contains(1 + key % caches, key)))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,114 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.cache.internal.CacheLinks;
+import io.coordination.channel.Channel;
+import io.coordination.discovery.Discovery;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.internal.cache.CachePostProcessor;
+import io.coordination.spring.internal.cache.CoordinatedCaches;
+import io.coordination.spring.internal.cache.OpenEntityManagers;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Auto-configuration that keeps the caches in {@code coordination.caches.names} free of stale entries. */
+@AutoConfiguration(after = CoordinationAutoConfiguration.class)
+@Conditional(CachesAutoConfiguration.OnNamesCondition.class)
+public final class CachesAutoConfiguration {
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static CoordinatedCaches coordinationCaches(Environment environment) {
+        return new CoordinatedCaches(names(environment));
+    }
+
+    @Bean
+    static CachePostProcessor coordinationCachePostProcessor(
+            CoordinatedCaches caches, ConfigurableListableBeanFactory beans) {
+        return new CachePostProcessor(caches, beans);
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationCacheLinksLifecycle(
+            CoordinatedCaches caches,
+            CoordinationProperties properties,
+            CoordinationNode node,
+            LocalInstance instance,
+            ObjectProvider<Channel> channels,
+            ObjectProvider<Discovery> discoveries,
+            ApplicationContext context) {
+        Channel channel = channels.getIfUnique();
+        Discovery discovery = discoveries.getIfUnique();
+        if (channel == null && !node.store().equals("local")) {
+            throw caches.invalidNames(
+                    "Evictions need links to the other instances, and this instance has none. Remove coordination.peers.enabled=false, or list the instances in coordination.peers.members. If no port may be opened, set coordination.peers.direct=false.");
+        }
+        if (channel == null && properties.store() == null) {
+            throw caches.invalidNames(
+                    "Evictions cannot reach other instances, because no store is configured. Set coordination.store=jdbc or redis, or list the instances in coordination.peers.members. If there is only one instance, set coordination.store=local.");
+        }
+        CacheLinks links = new CacheLinks(
+                instance.id(),
+                channel,
+                properties.peers().members().keySet(),
+                () -> discovery == null || discovery.problem() == null);
+        return new CoordinationLifecycle(Phases.RECEIVERS, context)
+                .onFirstStart(() -> caches.coordinator().connect(links));
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationCachesLifecycle(
+            CoordinatedCaches caches, DistributedLockManager locks, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.CACHES, context)
+                .ignoreTestPauses()
+                .onEveryStart(() -> caches.start(locks))
+                .onPause(caches::stop)
+                .onClose(caches::stop);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    @ConditionalOnClass(name = "jakarta.persistence.EntityManager")
+    static class OpenInView {
+
+        @Bean
+        OpenEntityManagers.RequestStartFilter coordinationCacheRequestFilter(CoordinatedCaches caches) {
+            return new OpenEntityManagers.RequestStartFilter(caches.coordinator());
+        }
+    }
+
+    /** A post-processor must not depend on the bean of the properties. */
+    private static List<String> names(Environment environment) {
+        return Binder.get(environment)
+                .bindOrCreate("coordination.caches", CoordinationCacheProperties.class)
+                .names();
+    }
+
+    static final class OnNamesCondition extends SpringBootCondition {
+
+        @Override
+        public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            List<String> names = names(context.getEnvironment());
+            return new ConditionOutcome(!names.isEmpty(), CoordinatedCaches.PROPERTY + " is " + names);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.coordination.spring.internal.cache;
+
+import io.coordination.cache.internal.CacheChanges;
+import io.coordination.cache.internal.CacheCoordinator;
+import io.coordination.cache.internal.CacheUpdate;
+import io.coordination.cache.internal.UnitOfWork;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.Workers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
+import org.springframework.util.ClassUtils;
+
+/** Applies changes on the calling thread, or on a worker if the caller must not block. Thread-safe. */
+final class CacheUpdates {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.cache");
+
+    private static final ClassValue<Boolean> IS_EVENT_LOOP = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> thread) {
+            return thread.getName().startsWith("io.netty.")
+                    || ClassUtils.getAllInterfacesForClassAsSet(thread).stream()
+                            .anyMatch(type -> type.getName().equals("reactor.core.scheduler.NonBlocking"));
+        }
+    };
+
+    final CacheCoordinator coordinator;
+    final Executor workers = Workers.atMost(64, 100_000, "coordination-cache-update");
+
+    /** The number of transactions and calls that may still evict entries. */
+    final AtomicInteger openWork = new AtomicInteger();
+
+    /** How long a caller waits for the other instances. After that, its eviction is repeated in the background. */
+    private final Duration confirmationWait = Duration.ofMillis(250);
+
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    CacheUpdates(CacheCoordinator coordinator) {
+        this.coordinator = coordinator;
+    }
+
+    /** Throws the exception with which a cache refuses a value. */
+    void apply(CacheChanges changes) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        if (IS_EVENT_LOOP.get(Thread.currentThread().getClass()) && changes.touchesSharedCache()) {
+            var unused = applyAsync(changes);
+            return;
+        }
+        CacheUpdate update = coordinator.begin(changes);
+        do {
+            update.whenReady()
+                    .thenApply(ready -> true)
+                    .completeOnTimeout(false, confirmationWait.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        } while (update.advance());
+    }
+
+    /** For work that has ended, and must not appear to have failed. */
+    void applyAndLogFailure(CacheChanges changes) {
+        try {
+            apply(changes);
+        } catch (RuntimeException failure) {
+            log.atLevel(hasWarned.getAndSet(true) ? Level.DEBUG : Level.WARN)
+                    .setCause(failure)
+                    .log(
+                            "A cache has not stored a value, so the value will be loaded again. Further failures are logged at the level DEBUG, and counted as discarded loads.");
+        }
+    }
+
+    /** Does not block. The result never fails. */
+    CompletableFuture<?> applyAsync(CacheChanges changes) {
+        if (!changes.touchesSharedCache()) {
+            applyAndLogFailure(changes);
+            return CompletableFuture.completedFuture(true);
+        }
+        openWork.incrementAndGet();
+        try {
+            return CompletableFuture.runAsync(() -> applyAndLogFailure(changes), workers)
+                    .whenComplete((done, failure) -> openWork.decrementAndGet());
+        } catch (RejectedExecutionException full) {
+            changes.discardValues(value -> true);
+            coordinator.evictLater(changes);
+            openWork.decrementAndGet();
+            return CompletableFuture.completedFuture(true);
+        }
+    }
+
+    /** Ends a transaction, and returns the changes to apply. */
+    CacheChanges end(UnitOfWork transaction, UnitOfWork.Outcome outcome) {
+        if (outcome == UnitOfWork.Outcome.ROLLED_BACK) {
+            // The transaction may have modified the cached objects themselves
+            coordinator.evictLocally(transaction.evictions());
+        }
+        return transaction.end(outcome);
+    }
+}

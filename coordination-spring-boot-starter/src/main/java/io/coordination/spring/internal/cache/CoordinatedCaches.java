@@ -1,0 +1,157 @@
+package io.coordination.spring.internal.cache;
+
+import io.coordination.cache.internal.CacheCoordinator;
+import io.coordination.cache.internal.CacheCounts;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.SystemTimeSource;
+import io.coordination.runtime.Workers;
+import io.coordination.spring.internal.context.LimitedNames;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.cache.Cache;
+import org.springframework.cache.support.NoOpCache;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The caches that {@code coordination.caches.names} selects. It depends on no other bean, because any bean may use a
+ * cache while it is created. Thread-safe.
+ */
+public final class CoordinatedCaches implements AutoCloseable {
+
+    public static final String PROPERTY = "coordination.caches.names";
+    public static final String ALL = "*";
+
+    static final boolean HAS_CONTEXT_SUPPORT =
+            isPresent("org.springframework.cache.transaction.TransactionAwareCacheDecorator");
+    private static final boolean HAS_TRANSACTIONS = isPresent("org.springframework.transaction.TransactionExecution");
+    private static final boolean HAS_REACTOR = isPresent("reactor.core.publisher.Mono");
+
+    final CacheUpdates updates;
+    final CacheTransactions transactions;
+    final @Nullable CachedPublishers publishers;
+
+    private final Set<String> names;
+    private final Scheduler scheduler;
+    private final CacheCoordinator coordinator;
+    private final CacheRegions regions;
+    private final SynchronizedLoads loads;
+    private final RecentMisses misses = new RecentMisses();
+    private final LimitedNames countedNames = new LimitedNames("cache");
+    private final Map<String, CacheCounts> counts = new ConcurrentHashMap<>();
+    private volatile BiConsumer<String, CacheCounts> countsListener = (name, created) -> {};
+
+    public CoordinatedCaches(Collection<String> names) {
+        this.names = names.contains(ALL) ? Set.of(ALL) : Set.copyOf(names);
+        TimeSource time = new SystemTimeSource();
+        scheduler = new SystemScheduler(time);
+        coordinator = new CacheCoordinator(
+                KeyHash.of(String.join("\n", new TreeSet<>(this.names))),
+                time,
+                scheduler,
+                Workers.onDemand("coordination-cache"));
+        updates = new CacheUpdates(coordinator);
+        regions = new CacheRegions(coordinator, this::countsOf);
+
+        ReactiveTransactions reactive = HAS_TRANSACTIONS && HAS_REACTOR ? new ReactiveTransactions(updates) : null;
+        transactions = HAS_TRANSACTIONS ? new ThreadTransactions(updates, reactive) : coordinator::now;
+        loads = new SynchronizedLoads(updates, transactions, time);
+        publishers = HAS_REACTOR ? new CachedPublishers(reactive) : null;
+    }
+
+    private static boolean isPresent(String className) {
+        return ClassUtils.isPresent(className, CoordinatedCaches.class.getClassLoader());
+    }
+
+    public CacheCoordinator coordinator() {
+        return coordinator;
+    }
+
+    /** Waits for up to 3 s to hear the other instances. */
+    public void start(DistributedLockManager locks) {
+        loads.useLocks(locks);
+        coordinator.start().join();
+    }
+
+    public CompletableFuture<?> stop() {
+        return coordinator
+                .stop(updates.openWork.get() == 0)
+                .thenApply(confirmed -> true)
+                .completeOnTimeout(false, 1, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        scheduler.close();
+    }
+
+    /**
+     * Returns null if the cache is not selected.
+     *
+     * @param requestedName the name for which a manager has returned the cache, whose own name may include a tenant
+     */
+    @Nullable
+    CoordinatedCache decorate(String requestedName, Cache cache) {
+        Cache target = unwrap(cache);
+        if (target instanceof CoordinatedCache decorated) {
+            return decorated;
+        }
+        return !isSelected(requestedName) && !isSelected(target.getName()) || target instanceof NoOpCache
+                ? null
+                : new CoordinatedCache(new CoordinatedCache.Parts(
+                        target, regions.storageOf(target), updates, transactions, loads, misses));
+    }
+
+    boolean isUndecorated(Cache cache) {
+        return isSelected(cache.getName()) && !(unwrap(cache) instanceof CoordinatedCache);
+    }
+
+    private boolean isSelected(String name) {
+        return names.contains(ALL) || names.contains(name);
+    }
+
+    private static Cache unwrap(Cache cache) {
+        return HAS_CONTEXT_SUPPORT ? TransactionAwareCache.unwrap(cache) : cache;
+    }
+
+    Set<String> names() {
+        return names;
+    }
+
+    public RuntimeException invalidNames(String reason) {
+        return new InvalidConfigurationPropertyValueException(
+                PROPERTY, String.join(", ", new TreeSet<>(names)), reason);
+    }
+
+    /** Returns the counts by the names of the caches that are in use. */
+    public SortedMap<String, CacheCounts> counts() {
+        return new TreeMap<>(counts);
+    }
+
+    /** Reports the counts of each cache at least once, including those of later caches. */
+    public void onCounts(BiConsumer<String, CacheCounts> listener) {
+        countsListener = listener;
+        counts.forEach(listener);
+    }
+
+    private CacheCounts countsOf(String cache) {
+        String name = countedNames.toTagValue(cache);
+        if (!counts.containsKey(name)) {
+            countsListener.accept(name, counts.computeIfAbsent(name, key -> new CacheCounts()));
+        }
+        return Objects.requireNonNull(counts.get(name));
+    }
+}

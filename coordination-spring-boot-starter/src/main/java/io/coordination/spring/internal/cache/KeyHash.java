@@ -1,0 +1,199 @@
+package io.coordination.spring.internal.cache;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ObjectUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Hashes a cache key, so that equal keys get the same hash on every machine and in every version of an application.
+ * The upper 24 bits describe the key's structure, and the others its values. {@code docs/wire.md} defines the hash.
+ */
+final class KeyHash {
+
+    private static final int VALUE_BITS = 40;
+    private static final int MAX_DEPTH = 16;
+
+    private static final ClassValue<List<Field>> IDENTIFYING_FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            List<Field> fields = new ArrayList<>();
+            ReflectionUtils.doWithFields(type, fields::add, field -> !Modifier.isStatic(field.getModifiers()));
+            List<Field> identifying = selectIdentifying(type, fields);
+            return identifying.stream().allMatch(Field::trySetAccessible) ? identifying : List.of();
+        }
+    };
+
+    private final Set<String> structure = new TreeSet<>();
+    private final long values;
+    private @Nullable Class<?> unsupportedType;
+
+    KeyHash(Object key) {
+        long portable = hash(key, 0);
+        values = unsupportedType == null ? portable : mix(key.hashCode());
+    }
+
+    long value() {
+        return of(String.join(";", structure)) << VALUE_BITS | values >>> (Long.SIZE - VALUE_BITS);
+    }
+
+    /** Returns a type in the key that makes the hash valid only in this JVM, or null if there is none. */
+    @Nullable
+    Class<?> unsupportedType() {
+        return unsupportedType;
+    }
+
+    static long structureOf(long hash) {
+        return hash >>> VALUE_BITS;
+    }
+
+    /** FNV-1a. */
+    static long of(String text) {
+        long hash = 0xcbf29ce484222325L;
+        for (int i = 0; i < text.length(); i++) {
+            hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
+        }
+        return mix(hash);
+    }
+
+    private static long mix(long hash) {
+        long product = (hash ^ hash >>> 32) * 0x9e3779b97f4a7c15L;
+        return product ^ product >>> 32;
+    }
+
+    private long hash(@Nullable Object value, int depth) {
+        if (value == null || SimpleKey.EMPTY.equals(value)) {
+            return 0;
+        }
+        String text = textOf(value);
+        if (text != null) {
+            return of(text);
+        } else if (depth == MAX_DEPTH || unsupportedType != null) {
+            return unsupported(value);
+        } else if (value instanceof Optional<?> optional) {
+            return hash(optional.orElse(null), depth + 1);
+        } else if (value instanceof List<?> list) {
+            return hashInOrder(list.toArray(), depth);
+        } else if (value.getClass().isArray()) {
+            return hashInOrder(ObjectUtils.toObjectArray(value), depth);
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            return hashInOrder(new @Nullable Object[] {entry.getKey(), entry.getValue()}, depth);
+        } else if (value instanceof Map<?, ?> map) {
+            return hash(map.entrySet(), depth + 1);
+        } else if (value instanceof Set<?> set) {
+            return set.stream().mapToLong(element -> hash(element, depth + 1)).sum();
+        }
+        return hashFields(value, depth);
+    }
+
+    private long hashInOrder(@Nullable Object[] elements, int depth) {
+        if (depth == 0) {
+            structure.add(String.valueOf(elements.length));
+        }
+        long hash = 1;
+        for (Object element : elements) {
+            hash = mix(31 * hash + hash(element, depth + 1));
+        }
+        return hash;
+    }
+
+    private long hashFields(Object value, int depth) {
+        List<Field> fields = IDENTIFYING_FIELDS.get(value.getClass());
+        if (fields.isEmpty() || KotlinDetector.isKotlinType(value.getClass()) && !hasGeneratedHashCode(value, fields)) {
+            return unsupported(value);
+        } else if (value.getClass() == SimpleKey.class) {
+            return hash(ReflectionUtils.getField(fields.get(0), value), depth);
+        }
+        long hash = 0;
+        for (Field field : fields) {
+            structure.add(field.getName());
+            hash += mix(of(field.getName()) + hash(ReflectionUtils.getField(field, value), depth + 1));
+        }
+        return hash;
+    }
+
+    /** A data class may override {@code equals} and {@code hashCode}, which reflection does not show. */
+    private static boolean hasGeneratedHashCode(Object value, List<Field> fields) {
+        int generated = 0;
+        for (Field field : fields) {
+            generated = 31 * generated + Objects.hashCode(ReflectionUtils.getField(field, value));
+        }
+        return value.hashCode() == generated;
+    }
+
+    private long unsupported(Object value) {
+        unsupportedType = Objects.requireNonNullElse(unsupportedType, value.getClass());
+        return 0;
+    }
+
+    @SuppressWarnings("JavaUtilDate")
+    private static @Nullable String textOf(Object value) {
+        if (value instanceof String
+                || value instanceof Boolean
+                || value instanceof Character
+                || value instanceof UUID
+                || value instanceof Long
+                || value instanceof Integer
+                || value instanceof Short
+                || value instanceof Byte
+                || value instanceof BigInteger
+                || value instanceof Locale
+                || value instanceof Currency) {
+            return value.toString();
+        } else if (value instanceof Enum<?> constant) {
+            return constant.name();
+        } else if (value instanceof BigDecimal decimal) {
+            return decimal.stripTrailingZeros().toString();
+        } else if (value instanceof Double || value instanceof Float) {
+            // The decimal form differs between versions of Java
+            return Double.toHexString(((Number) value).doubleValue());
+        } else if (value instanceof Date date) {
+            return date instanceof java.sql.Date || date instanceof java.sql.Time
+                    ? date.toString()
+                    : Long.toString(date.getTime());
+        }
+        return value.getClass().getPackageName().equals("java.time") ? value.toString() : null;
+    }
+
+    /**
+     * Returns the fields that {@code equals} compares, or none if they are unknown. A field too many would give equal
+     * keys different hashes.
+     */
+    private static List<Field> selectIdentifying(Class<?> type, List<Field> fields) {
+        if (type == SimpleKey.class) {
+            return fields.stream().filter(field -> field.getType().isArray()).toList();
+        } else if (type.isRecord()) {
+            // The compiler makes its own equals final
+            return Modifier.isFinal(
+                            ClassUtils.getMethod(type, "equals", Object.class).getModifiers())
+                    ? fields
+                    : List.of();
+        } else if (MergedAnnotations.from(type).isPresent("jakarta.persistence.Embeddable")) {
+            return fields.stream()
+                    .filter(field -> !Modifier.isTransient(field.getModifiers())
+                            && !MergedAnnotations.from(field).isPresent("jakarta.persistence.Transient"))
+                    .toList();
+        }
+        boolean isDataClassWithoutOtherFields =
+                KotlinDetector.isKotlinType(type) && ClassUtils.hasMethod(type, "component" + fields.size());
+        return isDataClassWithoutOtherFields ? fields : List.of();
+    }
+}

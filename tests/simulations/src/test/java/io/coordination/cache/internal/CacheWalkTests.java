@@ -1,0 +1,163 @@
+package io.coordination.cache.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class CacheWalkTests {
+
+    private static final int SEEDS = Integer.getInteger("walk.seeds", 300);
+
+    @Test
+    void noStaleEntryStays() {
+        Long seed = Long.getLong("walk.seed");
+        LongStream seeds = seed == null ? LongStream.range(0, SEEDS) : LongStream.of(seed);
+
+        assertThat(seeds.map(CacheWalk::run).average().orElseThrow())
+                .as("hits in a walk")
+                .isGreaterThan(seed == null ? 20 : 0);
+    }
+
+    @Tag("mutations")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource({"historyMutations", "transactionMutations", "protocolMutations", "sharedCacheMutations"})
+    void mutationIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(2_000, CacheWalk::run);
+    }
+
+    static Stream<Mutation> historyMutations() {
+        Class<?> history = EvictionHistory.class;
+        return Stream.of(
+                stale(
+                        "a load survives the eviction of its key",
+                        history,
+                        "31 * cache + key)] = next",
+                        "31 * cache + key)] = 0 * next"),
+                stale(
+                        "a load survives a clear",
+                        history,
+                        "&& cacheClearedAt[index(cacheClearedAt, cache)] <= value.readAt()",
+                        ""),
+                stale(
+                        "a load survives a clear of all caches",
+                        history,
+                        "&& cacheClearedAt[index(cacheClearedAt, Evictions.ALL)] <= value.readAt()",
+                        ""),
+                stale("a load is stored during an eviction", history, "running.contains(cache, key)", "$0 && false"),
+                stale("an overtaken write stays", history, "!write.isRevoked && writes", "writes"),
+                stale("an overtaken write is readable", history, "overtaken.add(write);", ""));
+    }
+
+    static Stream<Mutation> transactionMutations() {
+        Class<?> unit = UnitOfWork.class;
+        return Stream.of(
+                stale(
+                        "the age of the snapshot is ignored",
+                        CacheChanges.class,
+                        "Math.min(readAt, value.readAt())",
+                        "value.readAt() + 0 * readAt"),
+                stale(
+                        "a transaction caches a key that it has evicted",
+                        CacheChanges.class,
+                        "|| !evicts(slot)",
+                        "|| true"),
+                stale(
+                        "an unknown outcome evicts nothing",
+                        unit,
+                        "return result == Outcome.ROLLED_BACK",
+                        "return result != Outcome.COMMITTED"),
+                stale("an inner transaction waits for the outer one", unit, "suspensions.incrementAndGet();", ""),
+                uncommitted("a load is stored before the commit", "return isReadOnly &&", "return"),
+                uncommitted(
+                        "an unknown outcome stores values",
+                        "result != Outcome.COMMITTED",
+                        "result == Outcome.ROLLED_BACK"),
+                uncommitted("a rollback to a savepoint keeps values", "value -> true", "value -> false"),
+                new Mutation(
+                        "a rollback evicts",
+                        "a rollback evicts entries",
+                        Mutant.of(unit, "return result == Outcome.ROLLED_BACK", "return false")));
+    }
+
+    static Stream<Mutation> protocolMutations() {
+        Class<?> sources = EvictionSources.class;
+        return Stream.of(
+                stale("a gap is ignored", sources, "clear.accept(ClearReason.MISSED_EVICTIONS);", ""),
+                stale("a pause is ignored", sources, "clear.accept(ClearReason.PAUSED);", ""),
+                stale("a read does not notice a pause", CacheCoordinator.class, "|| exchange.isCurrent()", "|| true"),
+                stale("a silent process is ignored", sources, "&& !source.hasLeft", "&& source == null"),
+                stale("an instance that was never heard is ignored", sources, "onLost(node, now);", ""),
+                stale("a lost instance counts as dead", sources, "now >= lostClearAt", "false"),
+                stale("an unreachable instance is ignored", sources, "now - silent.getValue() >= TIMEOUT", "false"),
+                stale("other settings are ignored", sources, "notice.settings() != settings", "false"),
+                stale("a failure of discovery is ignored", sources, "now - discoveryFailsSince >= TIMEOUT", "false"),
+                stale("a stop during work counts as complete", CacheCoordinator.class, "isIdle &&", ""),
+                stale(
+                        "values are stored before the start",
+                        CacheCoordinator.class,
+                        "suspension.clear(Evictions.ALL, ClearReason.PAUSED);",
+                        ""),
+                stale(
+                        "keys of another version are ignored",
+                        IncomingEvictions.class,
+                        "region.recognizes(key)",
+                        "$0 || true"),
+                stale(
+                        "a key is sent although it is not portable",
+                        CacheChanges.class,
+                        "hasUsableHash.test(slot)",
+                        "$0 || true"),
+                stale(
+                        "keys beyond the limit are dropped",
+                        Evictions.class,
+                        "clear(largest, ClearReason.TOO_MANY_KEYS);",
+                        "keyCount -= keys.remove(largest).size();"),
+                stale("voters forward nothing", EvictionExchange.class, "forwardToWorkers(message);", ""),
+                new Mutation(
+                        "a shutdown counts as a crash",
+                        "a cache is cleared without need",
+                        Mutant.of(sources, "notice.isLast()", "false")));
+    }
+
+    static Stream<Mutation> sharedCacheMutations() {
+        Class<?> update = CacheUpdate.class;
+        return Stream.of(
+                stale(
+                        "confirmations are not awaited",
+                        EvictionSources.class,
+                        "source.confirmed >= sequence",
+                        "$0 || true"),
+                stale("several entries take only one round", update, "? 2 : 1", "? 1 : 1"),
+                stale(
+                        "an unconfirmed eviction is not repeated",
+                        update,
+                        "removals.repeatAfter(changes, confirmed);",
+                        ""),
+                stale(
+                        "an overtaken write is not awaited",
+                        EvictionHistory.class,
+                        "undone.add(write.value.settled());",
+                        ""),
+                stale("a failed eviction is not repeated", Removals.class, "repeat(changes);", ""),
+                stale(
+                        "a shared cache is not cleared after a crash",
+                        IncomingEvictions.class,
+                        "requestSharedClear(doubt);",
+                        ""));
+    }
+
+    private static Mutation stale(String rule, Class<?> type, String code, String replacement) {
+        return new Mutation(rule, "a stale entry .*", Mutant.of(type, code, replacement));
+    }
+
+    private static Mutation uncommitted(String rule, String code, String replacement) {
+        return new Mutation(rule, "an uncommitted value is cached", Mutant.of(UnitOfWork.class, code, replacement));
+    }
+}
