@@ -33,10 +33,12 @@ record OtherInstanceCustomizer() implements ContextCustomizer {
 
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-        // The instances listed for production do not exist in a test.
+        // The instances listed for production do not exist in a test, and coordinated caches refuse to start without
+        // links.
         context.getEnvironment()
                 .getPropertySources()
-                .addFirst(new MapPropertySource("otherInstance", Map.of("coordination.peers.enabled", false)));
+                .addFirst(new MapPropertySource(
+                        "otherInstance", Map.of("coordination.peers.enabled", false, "coordination.caches.names", "")));
         new AnnotatedBeanDefinitionReader((BeanDefinitionRegistry) context.getBeanFactory(), context.getEnvironment())
                 .register(OtherInstanceConfiguration.class);
     }
