@@ -131,7 +131,7 @@ class DashboardTests {
     @Test
     void navigationLinksToEachSection() {
         assertThat(page.text("navigation"))
-                .matches("Overview Problems ?\\d+ Locks Jobs Operations Messages Instances Events");
+                .matches("Overview Problems ?\\d+ Locks Jobs Operations Messages Caches Instances Events");
 
         page.find("a[href='#messages-section']").sendKeys(Keys.ENTER);
         assertThat(page.executeScript("return document.querySelector(':target h2').textContent"))
