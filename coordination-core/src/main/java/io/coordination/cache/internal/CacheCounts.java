@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What has happened to the caches with one name on this instance. Thread-safe. */
+/** Counts the evictions, loads and clears of one cache name on this instance. Thread-safe. */
 public final class CacheCounts {
 
     public final LongAdder sent = new LongAdder();

@@ -4,7 +4,7 @@ import io.coordination.cache.internal.CacheChanges;
 import io.coordination.cache.internal.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
-/** What caches need to know about the transactions of the calling thread. The defaults apply without spring-tx. */
+/** Gives caches access to the transactions of the calling thread. The defaults apply without spring-tx. */
 interface CacheTransactions {
 
     /** Counts the read-write transactions that have ended without a confirmed commit. */
