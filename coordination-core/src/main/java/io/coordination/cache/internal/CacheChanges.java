@@ -2,6 +2,7 @@ package io.coordination.cache.internal;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -74,6 +75,13 @@ public final class CacheChanges {
         return new CacheChanges().addEvictions(this);
     }
 
+    CacheChanges onlyLocalEvictions() {
+        CacheChanges local = onlyEvictions();
+        local.clears.keySet().removeIf(CacheRegion::isShared);
+        local.evictions.keySet().removeIf(CacheRegion::isShared);
+        return local;
+    }
+
     public void discardValues(Predicate<CacheValue> filter) {
         for (CacheValue value : values.values().stream().filter(filter).toList()) {
             values.remove(value.slot());
@@ -99,14 +107,19 @@ public final class CacheChanges {
         return !hasEvictions() && values.isEmpty();
     }
 
-    boolean evictsFrom(Predicate<CacheRegion> filter) {
-        return Stream.concat(evictions.keySet().stream(), clears.keySet().stream())
-                .anyMatch(filter);
+    List<CacheRegion> evictedRegions(Predicate<CacheRegion> filter) {
+        return Stream.concat(clears.keySet().stream(), evictions.keySet().stream())
+                .filter(filter)
+                .toList();
+    }
+
+    boolean evictsFromSharedCache() {
+        return !evictedRegions(CacheRegion::isShared).isEmpty();
     }
 
     /** Whether applying the changes needs the network. */
     public boolean touchesSharedCache() {
-        return evictsFrom(CacheRegion::isShared)
+        return evictsFromSharedCache()
                 || values.keySet().stream().anyMatch(slot -> slot.region().isShared());
     }
 

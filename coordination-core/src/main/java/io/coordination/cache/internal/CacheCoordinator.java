@@ -30,6 +30,7 @@ public final class CacheCoordinator {
     private final Executor workers;
     private final EvictionExchange exchange;
     private final Removals removals;
+    private final BackgroundEvictions background;
     private final IncomingEvictions incoming;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile boolean hasStarted;
@@ -41,9 +42,10 @@ public final class CacheCoordinator {
     public CacheCoordinator(long settings, TimeSource time, Scheduler scheduler, Executor workers) {
 
         this.workers = workers;
-        this.removals = new Removals(changes -> advanceInBackground(begin(changes)), time, scheduler, workers);
-        this.incoming = new IncomingEvictions(history, removals, time, scheduler, workers);
-        this.exchange = new EvictionExchange(settings, incoming::apply, time, scheduler, workers);
+        this.removals = new Removals(this::announce, time, scheduler, workers);
+        this.background = new BackgroundEvictions(removals, time, scheduler, workers);
+        this.incoming = new IncomingEvictions(history, removals, background, time, scheduler, workers);
+        this.exchange = new EvictionExchange(settings, incoming, time, scheduler, workers);
 
         suspension.clear(Evictions.ALL, ClearReason.PAUSED);
         var unused = history.begin(suspension);
@@ -66,7 +68,8 @@ public final class CacheCoordinator {
      * @param isIdle whether no work is running that will evict entries
      */
     public CompletableFuture<?> stop(boolean isIdle) {
-        boolean isComplete = isIdle && runningUpdates.get() == 0 && removals.isIdle() && incoming.isIdle();
+        boolean isComplete =
+                isIdle && incoming.isIdle() && background.isIdle() && removals.isIdle() && runningUpdates.get() == 0;
         var unused = history.begin(suspension);
         evictLocally(incoming.clearsOf(Removals.LOCAL, ClearReason.PAUSED));
         return exchange.stop(isComplete);
@@ -103,19 +106,22 @@ public final class CacheCoordinator {
         return exchange.problem();
     }
 
-    /** Announces the evictions, and applies them to the local caches. The caller must advance the update to its end. */
-    public CacheUpdate begin(CacheChanges changes) {
+    /** Announces the evictions, and applies them to the local caches. The caller must finish the update. */
+    public PendingUpdate begin(CacheChanges changes) {
         if (!hasStarted && !changes.values.isEmpty() && !hasWarned.getAndSet(true)) {
             log.warn(
                     "A value is not cached, because this instance cannot receive evictions before it has started. Fill caches in an ApplicationRunner or on ApplicationReadyEvent. This is logged once.");
         }
         runningUpdates.incrementAndGet();
-        return new CacheUpdate(changes, history, removals, exchange, runningUpdates::decrementAndGet);
+        return new PendingUpdate(changes, history, removals, background, exchange, runningUpdates::decrementAndGet);
     }
 
-    /** Applies the evictions among the changes in the background. */
+    /** Applies the evictions among the changes without blocking. */
     public void evictLater(CacheChanges changes) {
-        removals.repeat(changes);
+        begin(changes.onlyLocalEvictions()).finish();
+        if (changes.evictsFromSharedCache()) {
+            background.add(changes);
+        }
     }
 
     /** Removes the evicted entries from the local caches of this instance only. */
@@ -123,13 +129,8 @@ public final class CacheCoordinator {
         removals.removeOrRetry(changes, Removals.LOCAL);
     }
 
-    private void advanceInBackground(CacheUpdate update) {
-        var unused = update.confirmed.thenRunAsync(
-                () -> {
-                    if (update.advance()) {
-                        advanceInBackground(update);
-                    }
-                },
-                workers);
+    private void announce(CacheChanges evictions) {
+        PendingUpdate update = begin(evictions);
+        var unused = update.confirmed.thenRunAsync(update::finish, workers);
     }
 }

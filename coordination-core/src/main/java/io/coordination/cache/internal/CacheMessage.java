@@ -23,6 +23,7 @@ sealed interface CacheMessage {
      * @param settings a hash of the names of the caches whose evictions the origin sends
      * @param sequence the number of notices so far that were no heartbeats, including this one
      * @param isLast whether the origin is stopping, and has sent all its evictions
+     * @param blocked all entries that must not be stored now, because the origin is removing them
      */
     record Notice(
             ProcessId origin,
@@ -30,31 +31,22 @@ sealed interface CacheMessage {
             long sequence,
             boolean isLast,
             boolean wantsConfirmation,
-            Evictions evictions)
+            Evictions evictions,
+            Evictions blocked)
             implements CacheMessage {
 
         long previousSequence() {
             return evictions.isEmpty() && !isLast ? sequence : sequence - 1;
         }
 
-        @SuppressWarnings("EnumOrdinal") // The order of the reasons is part of the format
         @Override
         public Body toBody() {
             WireWriter out = begin(NOTICE, origin, sequence);
             out.fixed(settings);
             out.octet(isLast ? 1 : 0);
             out.octet(wantsConfirmation ? 1 : 0);
-            out.number(evictions.clears.size(), Evictions.MAX_SIZE);
-            evictions.clears.forEach((cache, reason) -> {
-                out.fixed(cache);
-                out.octet(reason.ordinal());
-            });
-            out.number(evictions.keys.size(), Evictions.MAX_SIZE);
-            evictions.keys.forEach((cache, keys) -> {
-                out.fixed(cache);
-                out.number(keys.size(), Evictions.MAX_SIZE);
-                keys.forEach(out::fixed);
-            });
+            write(out, evictions);
+            write(out, blocked);
             return out.body();
         }
     }
@@ -83,6 +75,21 @@ sealed interface CacheMessage {
         out.number(process.incarnation(), Long.MAX_VALUE);
     }
 
+    @SuppressWarnings("EnumOrdinal") // The order of the reasons is part of the format
+    private static void write(WireWriter out, Evictions evictions) {
+        out.number(evictions.clears.size(), Evictions.MAX_SIZE);
+        evictions.clears.forEach((cache, reason) -> {
+            out.fixed(cache);
+            out.octet(reason.ordinal());
+        });
+        out.number(evictions.keys.size(), Evictions.MAX_SIZE);
+        evictions.keys.forEach((cache, keys) -> {
+            out.fixed(cache);
+            out.number(keys.size(), Evictions.MAX_SIZE);
+            keys.forEach(out::fixed);
+        });
+    }
+
     /** Ignores trailing bytes, so that a later release can add fields. */
     static CacheMessage read(Body body) throws MalformedMessageException {
         WireReader in = new WireReader(body);
@@ -91,7 +98,14 @@ sealed interface CacheMessage {
         long sequence = in.number(Long.MAX_VALUE);
         return kind == CONFIRMATION
                 ? new Confirmation(origin, readProcess(in), sequence)
-                : new Notice(origin, in.fixed(), sequence, in.choice(1) == 1, in.choice(1) == 1, readEvictions(in));
+                : new Notice(
+                        origin,
+                        in.fixed(),
+                        sequence,
+                        in.choice(1) == 1,
+                        in.choice(1) == 1,
+                        readEvictions(in),
+                        readEvictions(in));
     }
 
     private static ProcessId readProcess(WireReader in) throws MalformedMessageException {

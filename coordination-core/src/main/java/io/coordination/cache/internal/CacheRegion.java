@@ -13,6 +13,11 @@ public interface CacheRegion {
     /** Whether all instances read the same entries. */
     boolean isShared();
 
+    /** Returns false only if the region cannot have any entry yet. */
+    default boolean isUsed() {
+        return true;
+    }
+
     /** Whether this instance uses keys with the structure of the given one. Another version may use other keys. */
     boolean recognizes(long keyHash);
 

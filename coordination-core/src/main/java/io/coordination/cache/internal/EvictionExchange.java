@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,9 +32,14 @@ final class EvictionExchange {
     /** @param node the linked instance from which the notice came */
     private record Reply(String node, Confirmation confirmation) {}
 
-    private record Received(Evictions evictions, List<Reply> replies, long pauseDeadline) {}
+    private record Received(
+            Evictions evictions,
+            Evictions blocked,
+            List<Reply> replies,
+            long pauseDeadline,
+            @Nullable CompletableFuture<Boolean> joined) {}
 
-    private final Function<Evictions, CompletableFuture<?>> evictor;
+    private final IncomingEvictions incoming;
     private final TimeSource time;
     private final Stepper stepper;
     private final SerialTask receiver;
@@ -54,17 +58,9 @@ final class EvictionExchange {
     private CompletableFuture<Boolean> joined = new CompletableFuture<>();
     private boolean hasWarnedAfterStop;
 
-    /**
-     * @param evictor applies received evictions on a worker; its result completes when the writes that they have
-     *     overtaken are undone
-     */
     EvictionExchange(
-            long settings,
-            Function<Evictions, CompletableFuture<?>> evictor,
-            TimeSource time,
-            Scheduler scheduler,
-            Executor workers) {
-        this.evictor = evictor;
+            long settings, IncomingEvictions incoming, TimeSource time, Scheduler scheduler, Executor workers) {
+        this.incoming = incoming;
         this.time = time;
         this.protocol = new EvictionProtocol(settings, new Effects());
         this.receiver = new SerialTask("Evicting cache entries", this::applyIncoming, workers, time, scheduler);
@@ -119,6 +115,12 @@ final class EvictionExchange {
         });
     }
 
+    /** From the next notice on, no other instance stores the entries, until the caller runs the result. */
+    Runnable block(Evictions entries) {
+        stepper.act(now -> protocol.block(entries));
+        return () -> stepper.act(now -> protocol.unblock(entries, now));
+    }
+
     private CompletableFuture<?> confirmationOf(long sequence) {
         return confirmations.computeIfAbsent(sequence, key -> new CompletableFuture<>());
     }
@@ -135,7 +137,7 @@ final class EvictionExchange {
 
     private long advance(Moment now) {
         long due = protocol.advance(now);
-        if (protocol.hasIncoming() || !replies.isEmpty()) {
+        if (protocol.hasIncoming()) {
             stepper.afterwards(receiver::request);
         }
         String current = protocol.sources.problem();
@@ -171,6 +173,7 @@ final class EvictionExchange {
         if (message instanceof Notice notice) {
             stepper.act(now -> {
                 protocol.onNotice(notice, now);
+                stepper.afterwards(receiver::request);
                 if (notice.wantsConfirmation()) {
                     Reply reply = new Reply(
                             from.nodeId(), new Confirmation(links().self(), notice.origin(), notice.sequence()));
@@ -203,10 +206,18 @@ final class EvictionExchange {
         Received received = stepper.take(now -> {
             List<Reply> due = List.copyOf(replies.values());
             replies.clear();
-            return new Received(protocol.takeIncoming(), due, protocol.sources.pauseDeadline());
+            return new Received(
+                    protocol.takeIncoming(),
+                    protocol.sources.blocked(),
+                    due,
+                    protocol.sources.pauseDeadline(),
+                    protocol.hasJoined() ? joined : null);
         });
-        CompletableFuture<?> undone = evictor.apply(received.evictions);
+        CompletableFuture<?> undone = incoming.apply(received.evictions, received.blocked);
         currentUntil.accumulateAndGet(received.pauseDeadline, Math::max);
+        if (received.joined != null) {
+            received.joined.complete(true);
+        }
         if (!undone.isDone()) {
             overtakenWrites = CompletableFuture.allOf(overtakenWrites, undone);
         }
@@ -227,17 +238,13 @@ final class EvictionExchange {
 
         @Override
         public void confirmed(long sequence) {
-            complete(Objects.requireNonNull(confirmations.remove(sequence)));
+            CompletableFuture<Boolean> future = Objects.requireNonNull(confirmations.remove(sequence));
+            stepper.afterwards(() -> future.complete(true));
         }
 
         @Override
         public void joined() {
-            currentUntil.set(protocol.sources.pauseDeadline());
-            complete(joined);
-        }
-
-        private void complete(CompletableFuture<Boolean> future) {
-            stepper.afterwards(() -> future.complete(true));
+            stepper.afterwards(receiver::request);
         }
 
         @Override

@@ -5,8 +5,10 @@ import io.coordination.cache.internal.CacheMessage.Notice;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,7 @@ final class EvictionProtocol {
     /** The deadlines of the notices that await confirmations, by their sequence numbers. */
     private final NavigableMap<Long, Long> unconfirmed = new TreeMap<>();
 
+    private final Set<Evictions> blocked = new LinkedHashSet<>();
     private Evictions outgoing = new Evictions();
     private Evictions incoming = new Evictions();
     private State state = State.STOPPED;
@@ -103,6 +106,16 @@ final class EvictionProtocol {
         return sequence + 1;
     }
 
+    /** Lists the entries in every notice, so that a lost notice or a new process cannot leave them unblocked. */
+    void block(Evictions entries) {
+        blocked.add(entries);
+    }
+
+    void unblock(Evictions entries, long now) {
+        blocked.remove(entries);
+        sendAt = now;
+    }
+
     void sendSoon() {
         sendAt = Math.min(sendAt, sentAt + BATCH_INTERVAL);
     }
@@ -114,6 +127,10 @@ final class EvictionProtocol {
         if (sources.onNotice(notice, now)) {
             incoming.addAll(notice.evictions());
         }
+    }
+
+    boolean hasJoined() {
+        return state == State.JOINED;
     }
 
     boolean hasIncoming() {
@@ -176,7 +193,15 @@ final class EvictionProtocol {
         }
         sentAt = now;
         sendAt = Alarm.NEVER;
+        Evictions allBlocked = new Evictions();
+        blocked.forEach(allBlocked::addAll);
         effects.broadcast(new Notice(
-                Objects.requireNonNull(self), settings, sequence, isLast, !unconfirmed.isEmpty(), evictions));
+                Objects.requireNonNull(self),
+                settings,
+                sequence,
+                isLast,
+                !unconfirmed.isEmpty(),
+                evictions,
+                allBlocked));
     }
 }

@@ -36,6 +36,7 @@ final class EvictionSources {
         long heardAt;
         boolean hasLeft;
         boolean hasOtherSettings;
+        Evictions blocked = new Evictions();
     }
 
     private final long settings;
@@ -79,10 +80,18 @@ final class EvictionSources {
         source.sequence = notice.sequence();
         source.heardAt = now;
         source.hasLeft = notice.isLast();
+        source.blocked = notice.blocked();
         source.hasOtherSettings = notice.settings() != settings;
         silentSince.remove(notice.origin().nodeId());
         lostNodes.remove(notice.origin().nodeId());
         return isNew;
+    }
+
+    /** Returns the entries that the other processes are removing. */
+    Evictions blocked() {
+        Evictions all = new Evictions();
+        sources.values().forEach(source -> all.addAll(source.blocked));
+        return all;
     }
 
     void onConfirmation(ProcessId from, long sequence) {
@@ -95,7 +104,8 @@ final class EvictionSources {
     /** Whether all processes have confirmed the notice, except those whose silence already causes clears. */
     boolean haveConfirmed(long sequence, long now) {
         return sources.values().stream().allMatch(source -> source.hasLeft || source.confirmed >= sequence)
-                && silentSince.values().stream().allMatch(since -> now - since >= TIMEOUT);
+                && silentSince.entrySet().stream()
+                        .allMatch(silent -> now - silent.getValue() >= TIMEOUT || lostNodes.contains(silent.getKey()));
     }
 
     boolean areAllHeard() {

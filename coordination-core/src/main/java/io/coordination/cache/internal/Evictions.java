@@ -36,8 +36,11 @@ final class Evictions {
     void clear(long cache, ClearReason reason) {
         keyCount -= keys.getOrDefault(cache, Set.of()).size();
         keys.remove(cache);
-        clears.merge(
-                clears.size() < MAX_SIZE - 1 ? cache : ALL, reason, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        if (cache == ALL || clears.size() < MAX_SIZE - 1) {
+            clears.merge(cache, reason, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        } else {
+            clears.putIfAbsent(ALL, ClearReason.TOO_MANY_KEYS);
+        }
     }
 
     void addAll(Evictions other) {

@@ -28,14 +28,22 @@ final class IncomingEvictions {
     private final AtomicReference<@Nullable ClearReason> sharedClearReason = new AtomicReference<>();
     private final EvictionHistory history;
     private final Removals removals;
+    private final BackgroundEvictions background;
     private final TimeSource time;
     private final SerialTask sharedClears;
     private volatile long nextSharedClearAt;
+    private Evictions lastBlocked = new Evictions();
 
     IncomingEvictions(
-            EvictionHistory history, Removals removals, TimeSource time, Scheduler scheduler, Executor workers) {
+            EvictionHistory history,
+            Removals removals,
+            BackgroundEvictions background,
+            TimeSource time,
+            Scheduler scheduler,
+            Executor workers) {
         this.history = history;
         this.removals = removals;
+        this.background = background;
         this.time = time;
         this.sharedClears = new SerialTask("Clearing shared caches", this::clearShared, workers, time, scheduler);
     }
@@ -56,20 +64,27 @@ final class IncomingEvictions {
         return sharedClearReason.get() == null;
     }
 
-    /** The result completes when the writes that the evictions have overtaken are undone. */
-    CompletableFuture<?> apply(Evictions evictions) {
+    /**
+     * The result completes when the writes that the evictions have overtaken are undone. Calls must not overlap.
+     *
+     * @param blocked the entries that must not be stored until the next call
+     */
+    CompletableFuture<?> apply(Evictions evictions, Evictions blocked) {
+        clearForUnknownKeys(blocked);
+        var unused = history.begin(blocked);
+        history.end(lastBlocked);
+        lastBlocked = blocked;
+
         evictions.clears.keySet().forEach(cache -> countReceived(cache, 1));
-        Map.copyOf(evictions.keys).forEach((cache, keys) -> {
-            countReceived(cache, keys.size());
-            if (!keys.stream().allMatch(key -> regionsOf(cache).stream().allMatch(region -> region.recognizes(key)))) {
-                evictions.clear(cache, ClearReason.UNSUPPORTED_KEY);
-            }
-        });
+        evictions.keys.forEach((cache, keys) -> countReceived(cache, keys.size()));
+        clearForUnknownKeys(evictions);
         CompletableFuture<?> undone = history.begin(evictions);
         ClearReason doubt = evictions.clears.get(Evictions.ALL);
         CacheChanges clears = doubt == null ? new CacheChanges() : clearsOf(Removals.LOCAL, doubt);
-        evictions.clears.forEach((cache, reason) ->
-                regionsOf(cache).stream().filter(Removals.LOCAL).forEach(region -> clears.clear(region, reason)));
+        evictions.clears.forEach((cache, reason) -> regionsOf(cache).stream()
+                .filter(Removals.LOCAL)
+                .filter(region -> reason != ClearReason.UNSUPPORTED_KEY || region.isUsed())
+                .forEach(region -> clears.clear(region, reason)));
         evictions.keys.forEach((cache, keys) -> regionsOf(cache).forEach(region -> {
             if (!removals.attempt(() -> keys.forEach(region::evict))) {
                 clears.clear(region, ClearReason.MISSED_EVICTIONS);
@@ -78,11 +93,21 @@ final class IncomingEvictions {
         removals.removeOrRetry(clears, Removals.LOCAL);
         history.end(evictions);
         clears.countClears();
-        if (doubt != null) {
+        // With too many keys, the sender has removed the shared entries
+        if (doubt != null && doubt != ClearReason.TOO_MANY_KEYS) {
             log.debug("Cleared the local caches: {}", doubt.label());
             requestSharedClear(doubt);
         }
         return undone;
+    }
+
+    /** Also applies to a cache that is not in use yet, because its first load may read an older snapshot. */
+    private void clearForUnknownKeys(Evictions evictions) {
+        Map.copyOf(evictions.keys).forEach((cache, keys) -> {
+            if (!keys.stream().allMatch(key -> regionsOf(cache).stream().anyMatch(region -> region.recognizes(key)))) {
+                evictions.clear(cache, ClearReason.UNSUPPORTED_KEY);
+            }
+        });
     }
 
     private void requestSharedClear(ClearReason reason) {
@@ -98,12 +123,7 @@ final class IncomingEvictions {
         ClearReason reason = sharedClearReason.getAndSet(null);
         if (reason != null) {
             // Includes the local caches, which may have been loaded from the shared ones since their clear
-            CacheChanges all = clearsOf(Removals.ALL, reason);
-            Evictions evictions = all.toHashes(slot -> true);
-            var unused = history.begin(evictions);
-            removals.removeOrRetry(all, Removals.ALL);
-            history.end(evictions);
-            clearsOf(Removals.SHARED, reason).countClears();
+            background.add(clearsOf(Removals.ALL, reason));
         }
     }
 

@@ -6,133 +6,116 @@ import io.coordination.runtime.SerialTask;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
-/** Removes entries from caches. A removal that fails is repeated in the background, once a second. Thread-safe. */
+/** Removes entries from caches. A cache that fails is tried again once a second. Thread-safe. */
 final class Removals {
 
     static final Predicate<CacheRegion> SHARED = CacheRegion::isShared;
     static final Predicate<CacheRegion> LOCAL = SHARED.negate();
     static final Predicate<CacheRegion> ALL = region -> true;
 
-    private static final Duration DELAY = Duration.ofSeconds(1);
-
-    private static final class Batch {
-        final CacheChanges changes = new CacheChanges();
-        CompletableFuture<?> ready = CompletableFuture.completedFuture(true);
-    }
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final Outage outage = new Outage("An eviction", "cache", SanitizingLogger.named("io.coordination.cache"));
     private final Consumer<CacheChanges> announcer;
     private final TimeSource time;
-    private final SerialTask task;
+    private final SerialTask retries;
 
-    /** The batch in progress, which accepts no more evictions, so that they cannot delay it. Set by the task. */
-    private volatile @Nullable Batch current;
+    // Guarded by this object
+    private Set<CacheRegion> failingRegions = new HashSet<>();
+    private boolean isRetrying;
 
-    /** Guarded by this object. */
-    private Batch next = new Batch();
+    /** Includes the evictions that came with the failed ones, because their entries may be loaded from stale ones. */
+    private CacheChanges unfinished = new CacheChanges();
 
-    /** @param announcer tells the other instances about evictions that have been repeated */
+    /** @param announcer applies evictions on all instances, without blocking */
     Removals(Consumer<CacheChanges> announcer, TimeSource time, Scheduler scheduler, Executor workers) {
         this.announcer = announcer;
         this.time = time;
-        this.task = new SerialTask("Repeating cache evictions", this::run, workers, time, scheduler);
+        this.retries = new SerialTask("Retrying cache evictions", this::retry, workers, time, scheduler);
     }
 
-    /** Removes the evicted entries from the matching regions. Returns false if it has to repeat that. */
+    /** Removes the evicted entries from the matching regions. Returns false if it has to retry that. */
     boolean removeOrRetry(CacheChanges changes, Predicate<CacheRegion> filter) {
-        boolean isRemoved = remove(changes, filter);
-        if (!isRemoved) {
-            repeat(changes);
+        List<CacheRegion> failed = remove(changes, filter);
+        if (!failed.isEmpty()) {
+            retryLater(changes, failed);
         }
-        return isRemoved;
+        return failed.isEmpty();
     }
 
-    private boolean remove(CacheChanges changes, Predicate<CacheRegion> filter) {
-        boolean isRemoved = true;
-        for (CacheRegion region : changes.clears.keySet()) {
-            isRemoved &= !filter.test(region) || attempt(region::clear);
+    /** Applies all the evictions on all instances, as soon as one of the matching regions has removed its entries. */
+    void removeAndAnnounce(CacheChanges changes, Predicate<CacheRegion> filter) {
+        List<CacheRegion> failed = remove(changes, filter);
+        if (failed.size() < changes.evictedRegions(filter).size()) {
+            announcer.accept(changes);
+        } else {
+            retryLater(changes, failed);
         }
-        for (Map.Entry<CacheRegion, Set<CacheSlot>> slots : changes.evictions.entrySet()) {
-            isRemoved &=
-                    !filter.test(slots.getKey()) || attempt(() -> slots.getKey().remove(slots.getValue()));
+    }
+
+    /** Returns the regions that have failed. */
+    private List<CacheRegion> remove(CacheChanges changes, Predicate<CacheRegion> filter) {
+        List<CacheRegion> failed = new ArrayList<>();
+        for (CacheRegion region : changes.evictedRegions(filter)) {
+            Set<CacheSlot> slots = changes.evictions.get(region);
+            if (!attempt(slots == null ? region::clear : () -> region.remove(slots))) {
+                failed.add(region);
+            }
         }
-        return isRemoved;
+        return failed;
     }
 
     boolean attempt(Runnable removal) {
         try {
             removal.run();
             return true;
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | Error failure) {
             outage.onFailure(failure, time.nanos());
             return false;
         }
     }
 
-    void repeat(CacheChanges changes) {
-        repeatAfter(changes, CompletableFuture.completedFuture(true));
+    private void retryLater(CacheChanges changes, List<CacheRegion> failed) {
+        synchronized (this) {
+            unfinished.addEvictions(changes);
+            failingRegions.addAll(failed);
+        }
+        retries.requestAfter(RETRY_DELAY);
     }
 
-    /** Repeats the evictions among the changes when the future has completed. */
-    void repeatAfter(CacheChanges changes, CompletableFuture<?> ready) {
+    private void retry() {
+        CacheChanges changes;
+        Set<CacheRegion> regions;
         synchronized (this) {
-            next.changes.addEvictions(changes);
-            next.ready = ready.isDone() ? next.ready : CompletableFuture.allOf(next.ready, ready);
+            if (failingRegions.isEmpty()) {
+                return;
+            }
+            changes = unfinished;
+            regions = failingRegions;
+            unfinished = new CacheChanges();
+            failingRegions = new HashSet<>();
+            isRetrying = true;
         }
-        if (current == null) {
-            task.request();
+        removeAndAnnounce(changes, regions::contains);
+        synchronized (this) {
+            isRetrying = false;
+        }
+        if (isIdle()) {
+            outage.onSuccess();
         }
     }
 
     boolean isIdle() {
         synchronized (this) {
-            return current == null && next.changes.isEmpty();
-        }
-    }
-
-    /** Whether evictions wait for their future. */
-    boolean isWaiting() {
-        Batch batch = current;
-        return batch != null && !batch.ready.isDone();
-    }
-
-    private void run() {
-        for (Batch batch = takeBatch(); batch != null; batch = takeBatch()) {
-            if (!batch.ready.isDone()) {
-                var unused = batch.ready.thenRun(task::request);
-                return;
-            }
-            if (!remove(batch.changes, ALL)) {
-                // A cache that keeps failing must not hold up the others
-                synchronized (this) {
-                    batch.changes.addEvictions(next.changes);
-                    batch.ready = next.ready;
-                    next = new Batch();
-                }
-                task.requestAfter(DELAY);
-                return;
-            }
-            outage.onSuccess();
-            announcer.accept(batch.changes);
-            current = null;
-        }
-    }
-
-    private @Nullable Batch takeBatch() {
-        synchronized (this) {
-            if (current == null && !next.changes.isEmpty()) {
-                current = next;
-                next = new Batch();
-            }
-            return current;
+            return !isRetrying && failingRegions.isEmpty();
         }
     }
 }

@@ -17,8 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CacheMessageTests {
 
     private static final ProcessId ORIGIN = new ProcessId("a", 5);
-    private static final String NOTICE = "00" + "016105" + "03" + "0000000000000009" + "00" + "01" + "01"
-            + "0000000000000001" + "01" + "01" + "0000000000000002" + "01" + "ffffffffffffffff";
+    private static final String NOTICE =
+            "00" + "016105" + "03" + "0000000000000009" + "00" + "01" + "01" + "0000000000000001" + "01" + "01"
+                    + "0000000000000002" + "01" + "ffffffffffffffff" + "01" + "0000000000000004" + "00" + "00";
 
     private static String hex(CacheMessage message) {
         return HexFormat.of().formatHex(message.toBody().bytes());
@@ -33,8 +34,11 @@ class CacheMessageTests {
         Evictions evictions = new Evictions();
         evictions.clear(1, ClearReason.TOO_MANY_KEYS);
         evictions.evict(2, -1);
+        Evictions blocked = new Evictions();
+        blocked.clear(4, ClearReason.REQUESTED);
 
-        assertThat(hex(new Notice(ORIGIN, 9, 3, false, true, evictions))).isEqualTo(NOTICE);
+        assertThat(hex(new Notice(ORIGIN, 9, 3, false, true, evictions, blocked)))
+                .isEqualTo(NOTICE);
         assertThat(hex(read(NOTICE + "77"))).isEqualTo(NOTICE);
         assertThat(read("01" + "016105" + "03" + "016207"))
                 .isEqualTo(new Confirmation(ORIGIN, new ProcessId("b", 7), 3));
@@ -48,12 +52,13 @@ class CacheMessageTests {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 30, 5_000})
+    @ValueSource(ints = {1, 30, 1_990, 5_000})
     void anyNumberOfEvictionsFitsIntoOneMessage(int caches) throws Exception {
         Evictions evictions = new Evictions();
         IntStream.range(0, 100_000).forEach(key -> evictions.evict(1 + key % caches, key));
 
-        Notice received = (Notice) CacheMessage.read(new Notice(ORIGIN, 9, 3, false, false, evictions).toBody());
+        Notice received =
+                (Notice) CacheMessage.read(new Notice(ORIGIN, 9, 3, false, false, evictions, evictions).toBody());
 
         assertThat(IntStream.range(0, 100_000)
                         .filter(key -> !received.evictions().contains(1 + key % caches, key)))

@@ -3,8 +3,7 @@ package io.coordination.spring.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coordination.spring.internal.cache.CoordinatedCaches;
-import io.coordination.spring.internal.cache.OpenEntityManagers.RequestStartFilter;
+import io.coordination.spring.autoconfigure.EnableStarter;
 import io.coordination.spring.transaction.Entities.Account;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,10 +15,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
-import org.springframework.mock.web.MockHttpServletRequest;
-import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.web.filter.RequestContextFilter;
+import org.springframework.orm.jpa.support.OpenEntityManagerInViewFilter;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerResponse;
 
 /** Coordinated caches in front of JPA. */
 class CachedEntityTests {
@@ -27,12 +31,36 @@ class CachedEntityTests {
     private static Shop shop;
     private static Cache balances;
 
+    @Configuration(proxyBeanMethods = false)
+    @EnableStarter(with = {"ServletWebServerFactory", "TomcatServletWebServer", "DispatcherServlet", "WebMvc"})
+    static class WebServer {
+
+        static volatile Runnable controller;
+
+        @Bean
+        OpenEntityManagerInViewFilter openInView() {
+            return new OpenEntityManagerInViewFilter();
+        }
+
+        @Bean
+        RouterFunction<ServerResponse> route() {
+            return RouterFunctions.route()
+                    .GET("/", request -> {
+                        controller.run();
+                        return ServerResponse.ok().build();
+                    })
+                    .build();
+        }
+    }
+
     @BeforeAll
     static void start() {
         shop = Shop.start(
                 Server.POSTGRESQL.createDatabase(),
                 Shop.Access.JPA,
-                List.of(ConcurrentMapCacheManager.class),
+                List.of(ConcurrentMapCacheManager.class, WebServer.class),
+                "spring.main.web-application-type=servlet",
+                "server.port=0",
                 "coordination.store=local",
                 "coordination.caches.names=*");
         balances = shop.bean(CacheManager.class).getCache("balances");
@@ -49,7 +77,7 @@ class CachedEntityTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void entityThatTheRequestHasReadBeforeItsEvictionIsNotCached(boolean inTransaction) throws Exception {
+    void entityThatTheRequestHasReadBeforeItsEvictionIsNotCached(boolean inTransaction) {
         long changed = shop.createAccount();
         long unchanged = shop.createAccount();
         Runnable loads =
@@ -70,20 +98,13 @@ class CachedEntityTests {
         assertThat(balances.get(unchanged)).isNotNull();
     }
 
-    private static void inRequest(Runnable controller) throws Exception {
-        new RequestStartFilter(shop.bean(CoordinatedCaches.class).coordinator())
-                .doFilter(
-                        new MockHttpServletRequest(),
-                        new MockHttpServletResponse(),
-                        (request, response) -> new RequestContextFilter()
-                                .doFilter(request, response, (sameRequest, sameResponse) -> {
-                                    Runnable close = shop.openInView();
-                                    try {
-                                        controller.run();
-                                    } finally {
-                                        close.run();
-                                    }
-                                }));
+    private static void inRequest(Runnable controller) {
+        WebServer.controller = controller;
+        RestClient.create()
+                .get()
+                .uri("http://localhost:" + shop.bean(Environment.class).getProperty("local.server.port"))
+                .retrieve()
+                .toBodilessEntity();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.cache;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -33,22 +34,29 @@ final class CacheManagerAdvice implements MethodInterceptor {
 
     /** Returns the names of the caches that exist now, and reports those that cannot be coordinated. */
     Collection<String> checkCaches(Consumer<String> problems) {
+        List<String> names = new ArrayList<>();
+        check(() -> names.addAll(target.getCacheNames()), problems);
+        names.forEach(name -> check(() -> resolveRegion(name), problems));
+        return names;
+    }
+
+    private void resolveRegion(String name) {
+        Decoration decoration = decorate(name);
+        if (decoration != null && decoration.decorated != null) {
+            decoration.decorated.region();
+        }
+    }
+
+    private void check(Runnable step, Consumer<String> problems) {
         try {
-            List<String> names = List.copyOf(target.getCacheNames());
-            for (String name : names) {
-                try {
-                    decorate(name);
-                } catch (UnsupportedCacheException unsupported) {
-                    problems.accept(String.valueOf(unsupported.getMessage()));
-                }
-            }
-            return names;
+            step.run();
+        } catch (UnsupportedCacheException unsupported) {
+            problems.accept(String.valueOf(unsupported.getMessage()));
         } catch (RuntimeException failure) {
             log.debug(
-                    "The caches of {} are checked at their first use, because it may need a tenant or a request",
+                    "A cache of {} is checked at its first use, because it may need a tenant or a request",
                     target,
                     failure);
-            return List.of();
         }
     }
 

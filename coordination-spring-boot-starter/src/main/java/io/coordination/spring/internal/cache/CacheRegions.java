@@ -33,21 +33,20 @@ final class CacheRegions {
 
     /** @throws UnsupportedCacheException if the cache is not supported */
     CacheStorage storageOf(Cache cache) {
-        for (Class<?> type = cache.getClass(); type != null; type = type.getSuperclass()) {
-            if (type.getName().equals(RedisStorage.CLASS_NAME)) {
-                return new RedisStorage(cache, counts.apply(cache.getName()), this::onUsed);
-            }
-            for (LocalProvider provider : LocalProvider.values()) {
-                if (type.getName().equals(provider.className)) {
-                    return localRegionOf(cache, provider).storageOf(cache);
-                }
+        // No subclass, because it may change keys or keep further copies of entries
+        String type = cache.getClass().getName();
+        if (type.equals(RedisStorage.CLASS_NAME)) {
+            return new RedisStorage(cache, counts.apply(cache.getName()), this::onUsed);
+        }
+        for (LocalProvider provider : LocalProvider.values()) {
+            if (type.equals(provider.className)) {
+                return localRegionOf(cache, provider).storageOf(cache);
             }
         }
         throw new UnsupportedCacheException(
                 cache,
-                "be a Caffeine, ConcurrentMap, JCache or Redis cache, but is a "
-                        + cache.getClass().getName(),
-                "Use one of these");
+                "be Spring's own CaffeineCache, ConcurrentMapCache, JCacheCache or RedisCache, but is a " + type,
+                "Use one of these without a subclass, and keep any tenant in the key, in the Redis prefix, or in the manager's choice of a cache");
     }
 
     private LocalRegion localRegionOf(Cache cache, LocalProvider provider) {

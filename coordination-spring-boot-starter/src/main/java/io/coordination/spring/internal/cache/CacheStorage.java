@@ -17,16 +17,13 @@ interface CacheStorage {
         return this;
     }
 
-    /** Makes the region known, so that an instance that only has hits also clears it after a crash of another. */
-    default void onRead() {}
+    /** Refuses the read of an entry that an eviction would not find. */
+    default void checkRead(Object key) {}
 
     interface Slot extends CacheSlot {
 
         /** Reads the entry after a miss. May block. */
         @Nullable
         ValueWrapper readAgain();
-
-        /** Whether equal slots are known to be the same entry. A subclass of a cache might add a tenant to the key. */
-        boolean isExact();
     }
 }

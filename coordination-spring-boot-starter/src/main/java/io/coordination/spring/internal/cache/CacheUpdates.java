@@ -2,7 +2,7 @@ package io.coordination.spring.internal.cache;
 
 import io.coordination.cache.internal.CacheChanges;
 import io.coordination.cache.internal.CacheCoordinator;
-import io.coordination.cache.internal.CacheUpdate;
+import io.coordination.cache.internal.PendingUpdate;
 import io.coordination.cache.internal.UnitOfWork;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
@@ -55,13 +55,13 @@ final class CacheUpdates {
             var unused = applyAsync(changes);
             return;
         }
-        CacheUpdate update = coordinator.begin(changes);
-        do {
-            update.whenReady()
-                    .thenApply(ready -> true)
-                    .completeOnTimeout(false, confirmationWait.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
-        } while (update.advance());
+        PendingUpdate update = coordinator.begin(changes);
+
+        update.whenReady()
+                .thenApply(ready -> true)
+                .completeOnTimeout(false, confirmationWait.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        update.finish();
     }
 
     /** For work that has ended, and must not appear to have failed. */

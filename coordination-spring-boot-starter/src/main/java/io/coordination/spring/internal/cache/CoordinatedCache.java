@@ -72,7 +72,7 @@ class CoordinatedCache implements Cache {
 
     @Nullable
     ValueWrapper read(Object key) {
-        parts.storage.onRead();
+        parts.storage.checkRead(key);
         UnitOfWork transaction = currentUnit();
         return isHidden(key, transaction) ? readPending(key, transaction) : parts.target.get(key);
     }
@@ -120,7 +120,7 @@ class CoordinatedCache implements Cache {
 
     @Override
     public @Nullable CompletableFuture<?> retrieve(Object key) {
-        parts.storage.onRead();
+        parts.storage.checkRead(key);
         UnitOfWork transaction = currentUnit();
         if (!isHidden(key, transaction)) {
             return parts.target.retrieve(key);

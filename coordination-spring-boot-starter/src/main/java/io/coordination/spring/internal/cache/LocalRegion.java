@@ -39,7 +39,7 @@ final class LocalRegion implements CacheRegion {
     private final AtomicLong additionsUntilPruning = new AtomicLong(MIN_PRUNED_SIZE);
     private final Set<Long> structures = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private volatile boolean rewritesKeys;
+    private volatile boolean isUsed;
 
     LocalRegion(String name, LocalProvider provider, WeakReference<Object> nativeCache, CacheCounts counts) {
         this.name = name;
@@ -58,6 +58,7 @@ final class LocalRegion implements CacheRegion {
 
             @Override
             public Slot slot(Object key) {
+                isUsed = true;
                 KeyHash hash = new KeyHash(key);
                 long value = hash.value();
                 if (hash.unsupportedType() == null && structures.size() < MAX_STRUCTURES) {
@@ -84,17 +85,20 @@ final class LocalRegion implements CacheRegion {
     }
 
     @Override
+    public boolean isUsed() {
+        return isUsed;
+    }
+
+    @Override
     public boolean recognizes(long keyHash) {
-        return structures.isEmpty() || structures.contains(KeyHash.structureOf(keyHash));
+        return structures.contains(KeyHash.structureOf(keyHash));
     }
 
     @Override
     public void evict(long keyHash) {
         List<Object> keys = index.remove(keyHash);
         Object cache = nativeCache.get();
-        if (rewritesKeys) {
-            clear();
-        } else if (keys != null && cache != null) {
+        if (keys != null && cache != null) {
             keys.forEach(key -> provider.remove(cache, key));
         }
     }
@@ -133,15 +137,6 @@ final class LocalRegion implements CacheRegion {
         return cached.isEmpty() ? null : List.copyOf(cached);
     }
 
-    private void warnOnce(String reason) {
-        if (hasWarned.compareAndSet(false, true)) {
-            log.warn(
-                    "An eviction from the cache \"{}\" clears the whole cache on the other instances, because {}",
-                    name,
-                    reason);
-        }
-    }
-
     private record LocalSlot(
             LocalRegion region,
             Cache target,
@@ -155,38 +150,27 @@ final class LocalRegion implements CacheRegion {
         }
 
         @Override
-        public boolean isExact() {
-            return target.getClass().getName().equals(region.provider.className);
-        }
-
-        @Override
         public @Nullable ValueWrapper readAgain() {
-            return !isExact() || region.contains(key) ? target.get(key) : null;
+            return region.contains(key) ? target.get(key) : null;
         }
 
         @Override
         public void put(@Nullable Object value) {
             target.put(key, value);
-            if (!isExact() && !region.contains(key) && target.get(key) != null && !region.contains(key)) {
-                region.rewritesKeys = true;
-                region.warnOnce(target.getClass().getName() + " changes its keys. Use a KeyGenerator instead.");
-            } else if (isPortable()) {
+            if (isPortable()) {
                 region.addToIndex(keyHash, key);
             }
         }
 
         @Override
         public void remove() {
-            if (unsupportedType != null) {
-                region.warnOnce(
-                        "they cannot compare a key that contains " + unsupportedType.getName()
-                                + ". Build the key from ids, text, numbers, enums, times or records, as in key = \"#product.id\".");
+            if (unsupportedType != null && !region.hasWarned.getAndSet(true)) {
+                log.warn(
+                        "An eviction from the cache \"{}\" clears the whole cache on the other instances, because they cannot compare a key that contains {}. Build the key from ids, text, numbers, enums, times or records, as in key = \"#product.id\".",
+                        region.name,
+                        unsupportedType.getName());
             }
-            if (region.rewritesKeys) {
-                region.clear();
-            } else {
-                target.evict(key);
-            }
+            target.evict(key);
         }
     }
 }

@@ -20,6 +20,8 @@ import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.data.redis.cache.RedisCache;
 import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheWriter;
+import org.springframework.data.redis.serializer.RedisSerializationContext.SerializationPair;
+import org.springframework.data.redis.serializer.RedisSerializer;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -51,26 +53,17 @@ final class RedisStorage implements CacheStorage {
         this.target = (RedisCache) target;
         this.counts = counts;
         this.usedRegions = usedRegions;
-        if (!this.target.getCacheConfiguration().usePrefix()) {
-            throw missingPrefix();
-        }
-    }
-
-    private IllegalStateException missingPrefix() {
-        return new UnsupportedCacheException(
-                target,
-                "have a key prefix that contains its name, because clearing it would otherwise delete other keys in Redis",
-                "Give it such a prefix");
+        RedisCacheChecks.requireFixedServer(this.target);
     }
 
     @Override
     public Region region() {
-        String prefix = target.getCacheConfiguration().getKeyPrefixFor(target.getName());
-        if (!prefix.contains(target.getName())) {
-            throw missingPrefix();
-        }
-        Region region =
-                new Region(target.getName(), target.getNativeCache(), target.getCacheConfiguration(), prefix, counts);
+        Region region = new Region(
+                target.getName(),
+                target.getNativeCache(),
+                target.getCacheConfiguration(),
+                RedisCacheChecks.serializedPrefix(target),
+                counts);
         usedRegions.accept(region);
         return region;
     }
@@ -80,9 +73,10 @@ final class RedisStorage implements CacheStorage {
         return new RedisSlot(region(), key);
     }
 
+    /** Also registers the region, so that an instance that only has hits clears it after a crash of another. */
     @Override
-    public void onRead() {
-        region();
+    public void checkRead(Object key) {
+        RedisCacheChecks.requireSerializedAs(target, redisKeyOf(target, key), new RedisSlot(region(), key).redisKey);
     }
 
     @Override
@@ -154,7 +148,12 @@ final class RedisStorage implements CacheStorage {
         }
 
         private Cache withPrefix(String fixed) {
-            return new RedisCache(name, writer, configuration.computePrefixWith(cache -> fixed)) {};
+            return new RedisCache(
+                    name,
+                    writer,
+                    configuration
+                            .computePrefixWith(cache -> fixed)
+                            .serializeKeysWith(SerializationPair.fromSerializer(RedisSerializer.string()))) {};
         }
     }
 
@@ -168,7 +167,7 @@ final class RedisStorage implements CacheStorage {
         RedisSlot(Region region, Object key) {
             this.region = region;
             this.key = key;
-            this.cache = isExact() ? region.withPrefix(region.prefix) : target;
+            this.cache = region.withPrefix(region.prefix);
             this.redisKey = redisKeyOf(cache, key);
             this.keyHash = KeyHash.of(redisKey);
         }
@@ -188,12 +187,7 @@ final class RedisStorage implements CacheStorage {
             return true;
         }
 
-        @Override
-        public boolean isExact() {
-            return target.getClass() == RedisCache.class;
-        }
-
-        /** A subclass must be used itself, for its format of values, and may compute another key on this thread. */
+        /** The application may have modified the key since. */
         private boolean hasSameKey() {
             return redisKeyOf(cache, key).equals(redisKey);
         }

@@ -126,9 +126,7 @@ final class SynchronizedLoads {
                 slot,
                 own,
                 (running, added) ->
-                        slot.isExact() && updates.coordinator.isCurrent(new CacheValue(slot, null, running.readAt))
-                                ? running
-                                : added);
+                        updates.coordinator.isCurrent(new CacheValue(slot, null, running.readAt)) ? running : added);
         if (chosen.equals(own)) {
             Executor reader = slot.region().isShared() ? updates.workers : Runnable::run;
             var unused = lockUntil(own.result, slot, time.nanos() + MAX_WAIT.toNanos())

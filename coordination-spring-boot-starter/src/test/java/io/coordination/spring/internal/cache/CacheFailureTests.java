@@ -12,9 +12,11 @@ import io.coordination.spring.defaults.Applications;
 import io.coordination.spring.internal.cache.CachingInstance.CacheAdviceOutside;
 import io.coordination.stomp.FreePort;
 import io.coordination.test.network.Wire;
+import java.io.Serializable;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +128,36 @@ class CacheFailureTests {
         assertThat(survivor.cached("map", 7)).isNull();
         assertThat(survivor.cached("redis", 7)).isNull();
         eventually(() -> silent.cached("map", 7) == null);
+    }
+
+    @Test
+    void unconfirmedEvictionReturnsAndIsRepeated() {
+        CachingInstance writer = start("REDIS");
+        CachingInstance slow = start("REDIS");
+        awaitLinks(writer, slow);
+        CompletableFuture<Boolean> isStoring = new CompletableFuture<>();
+        CompletableFuture<Boolean> mayStore = new CompletableFuture<>();
+        CompletableFuture<?> load = CachingInstance.startThread(
+                () -> slow.catalog().get("redis", 7, () -> new SlowValue(isStoring, mayStore)));
+        isStoring.join();
+
+        writer.cache("redis").evict(7);
+        mayStore.complete(true);
+        load.join();
+
+        eventually(() -> writer.counts("redis").sent.sum() > 1);
+        assertThat(writer.cached("redis", 7)).isNull();
+    }
+
+    /** Holds up its write to Redis, and so the confirmation of its eviction. */
+    private record SlowValue(CompletableFuture<Boolean> isStoring, CompletableFuture<Boolean> mayStore)
+            implements Serializable {
+
+        private Object writeReplace() {
+            isStoring.complete(true);
+            mayStore.join();
+            return "old";
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.coordination.spring.internal.cache;
 
 import static io.coordination.spring.internal.cache.CachingInstance.onOtherThread;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -13,13 +14,16 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.cache.actuate.endpoint.CachesEndpoint;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -37,8 +41,16 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+import org.springframework.data.redis.cache.RedisCache;
 import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheManager;
+import org.springframework.data.redis.cache.RedisCacheWriter;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.serializer.RedisSerializationContext.SerializationPair;
+import org.springframework.data.redis.serializer.StringRedisSerializer;
 
 @ExtendWith(OutputCaptureExtension.class)
 class CacheSetupTests {
@@ -100,29 +112,11 @@ class CacheSetupTests {
     /** Final, as in Kotlin. */
     static final class ManagerOfEachTenant implements CacheManager {
         private final Map<String, CacheManager> managers = new ConcurrentHashMap<>();
-        private final Cache prefixed = new ConcurrentMapCache("prefixed") {
-            @Override
-            protected Object lookup(Object key) {
-                return super.lookup(CachingInstance.TENANT.get() + key);
-            }
-
-            @Override
-            public void put(Object key, Object value) {
-                super.put(CachingInstance.TENANT.get() + key, value);
-            }
-
-            @Override
-            public void evict(Object key) {
-                super.evict(CachingInstance.TENANT.get() + key);
-            }
-        };
 
         @Override
         public Cache getCache(String name) {
-            return name.equals("prefixed")
-                    ? prefixed
-                    : managers.computeIfAbsent(CachingInstance.TENANT.get(), tenant -> new ConcurrentMapCacheManager())
-                            .getCache(name);
+            return managers.computeIfAbsent(CachingInstance.TENANT.get(), tenant -> new ConcurrentMapCacheManager())
+                    .getCache(name);
         }
 
         @Override
@@ -133,29 +127,72 @@ class CacheSetupTests {
 
     @Test
     void tenantsKeepTheirOwnEntriesAndReceiveEvictions() {
-        Supplier<CacheManager> start = () -> applications
-                .start(
-                        "REDIS",
-                        List.of(ManagerOfEachTenant.class),
-                        "coordination.caches.names[0]=prices",
-                        "coordination.caches.names[1]=prefixed")
+        CacheManager reader = start(ManagerOfEachTenant.class);
+        CacheManager writer = start(ManagerOfEachTenant.class);
+        as("unused", () -> reader.getCache("prices"));
+        as("north", () -> reader.getCache("prices").get(7, () -> "north"));
+        as("north", () -> reader.getCache("prices").get(8, () -> "kept"));
+
+        assertThat(as("south", () -> reader.getCache("prices").get(7, () -> "south")))
+                .isEqualTo("south");
+        as("north", () -> writer.getCache("prices").evictIfPresent(7));
+
+        CachingInstance.eventually(
+                () -> as("north", () -> reader.getCache("prices").get(7)) == null);
+        assertThat(as("north", () -> reader.getCache("prices").get(8, String.class)))
+                .isEqualTo("kept");
+    }
+
+    private CacheManager start(Class<?> manager) {
+        return applications
+                .start("REDIS", List.of(manager), "coordination.caches.names[0]=prices")
                 .getBean(CacheManager.class);
-        CacheManager reader = start.get();
-        CacheManager writer = start.get();
+    }
 
-        for (String name : List.of("prices", "prefixed")) {
-            assertThat(as("north", () -> reader.getCache(name).get(7, () -> "north")))
-                    .isEqualTo("north");
-            assertThat(as("south", () -> reader.getCache(name).get(7, () -> "south")))
-                    .isEqualTo("south");
-            assertThat(as("north", () -> reader.getCache(name).get(7, String.class)))
-                    .isEqualTo("north");
+    @Configuration(proxyBeanMethods = false)
+    static class TenantInKeySerializer {
 
-            as("north", () -> writer.getCache(name).evictIfPresent(7));
-
-            CachingInstance.eventually(
-                    () -> as("north", () -> reader.getCache(name).get(7)) == null);
+        @Bean
+        CacheManager caches(Environment environment) {
+            String application = environment.getProperty("spring.application.name");
+            return RedisCacheManager.builder(RealRedis.connections())
+                    .cacheDefaults(serializingKeys(key ->
+                            application + CachingInstance.TENANT.get() + (key.length() > 20 ? key.hashCode() : key)))
+                    .build();
         }
+    }
+
+    private static RedisCacheConfiguration serializingKeys(UnaryOperator<String> change) {
+        return RedisCacheConfiguration.defaultCacheConfig()
+                .serializeKeysWith(SerializationPair.fromSerializer(new StringRedisSerializer() {
+                    @Override
+                    public byte[] serialize(String key) {
+                        return super.serialize(change.apply(key));
+                    }
+                }));
+    }
+
+    @Test
+    void keySerializerMayAddTheTenantButNotReplaceTheKey() {
+        Cache prices = start(TenantInKeySerializer.class).getCache("prices");
+
+        as(
+                "north",
+                () -> prices.retrieve("Zoë", () -> CompletableFuture.completedFuture("north"))
+                        .join());
+        as("south", () -> prices.get("Zoë", () -> "south"));
+
+        assertThat(prices.get("Zoë")).isNull();
+        assertThat(as("north", () -> prices.get("Zoë", String.class))).isEqualTo("north");
+        assertThat(as("north", () -> {
+                    prices.clear();
+                    return prices.get("Zoë");
+                }))
+                .isNull();
+        assertThat(as("south", () -> prices.get("Zoë", String.class))).isEqualTo("south");
+        assertThatIllegalStateException()
+                .isThrownBy(() -> prices.get("a key that is too long"))
+                .withMessageContaining("must have a key serializer");
     }
 
     private static Object as(String tenant, Supplier<Object> work) {
@@ -179,16 +216,34 @@ class CacheSetupTests {
 
         @Bean
         CacheManager caches() {
+            RedisCacheWriter writer = RedisCacheWriter.nonLockingRedisCacheWriter(RealRedis.connections());
+            RedisCacheConfiguration defaults = RedisCacheConfiguration.defaultCacheConfig();
+            RedisConnectionFactory routing = new LettuceConnectionFactory() {
+                @Override
+                public int getDatabase() {
+                    return CachingInstance.TENANT.get().length();
+                }
+            };
             SimpleCacheManager manager = new SimpleCacheManager();
             manager.setCaches(List.of(
                     new CaffeineCache("loading", Caffeine.newBuilder().build(key -> key)),
                     new TransactionAwareCacheDecorator(new ConcurrentMapCache("custom")) {},
-                    RedisCacheManager.builder(RealRedis.connections())
-                            .cacheDefaults(
-                                    RedisCacheConfiguration.defaultCacheConfig().disableKeyPrefix())
-                            .build()
-                            .getCache("bare")));
+                    new ConcurrentMapCache("local subclass") {},
+                    new RedisCache("shared subclass", writer, defaults) {},
+                    redis("needs tenant", writer, defaults.computePrefixWith(name -> {
+                        throw new IllegalStateException("There is no tenant.");
+                    })),
+                    redis("accepted", RedisCacheWriter.lockingRedisCacheWriter(new JedisConnectionFactory()), defaults),
+                    redis("bare", writer, defaults.disableKeyPrefix()),
+                    redis("unnamed", writer, defaults.computePrefixWith(name -> "shop:")),
+                    redis("suffixed", writer, serializingKeys(key -> key + ":north")),
+                    redis("routed", RedisCacheWriter.nonLockingRedisCacheWriter(routing), defaults),
+                    redis("wrapped", (RedisCacheWriter) new ProxyFactory(writer).getProxy(), defaults)));
             return manager;
+        }
+
+        private static Cache redis(String name, RedisCacheWriter writer, RedisCacheConfiguration configuration) {
+            return new RedisCacheManager(writer, configuration).getCache(name);
         }
     }
 
@@ -201,9 +256,16 @@ class CacheSetupTests {
                         "coordination.caches.names=*"))
                 .hasMessageContainingAll(
                         "\"loading\" must not have a CacheLoader",
-                        "\"custom\" must be a Caffeine",
+                        "\"custom\" must be Spring's own",
+                        "\"local subclass\" must be Spring's own",
+                        "\"shared subclass\" must be Spring's own",
+                        "\"unnamed\" must have a key prefix",
+                        "\"suffixed\" must have a key serializer",
+                        "\"routed\" must use a plain connection factory",
+                        "\"wrapped\" must use Spring's own RedisCacheWriter",
                         "\"bare\" must have a key prefix",
-                        "importer must not inject the cache prices");
+                        "importer must not inject the cache prices")
+                .hasMessageNotContainingAny("needs tenant", "accepted");
     }
 
     @ParameterizedTest

@@ -510,6 +510,32 @@ class CachesTests {
     }
 
     @Test
+    void evictionByIdReachesAVersionWithUnsupportedKeys() {
+        first.fill(key, Path.of("a"));
+
+        evictOnSecond(key);
+
+        assertThat(first.cached(key, Path.of("a"))).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firstLoadFromOlderSnapshotYieldsToKeyOfAnotherVersion(boolean cacheExists) {
+        record Seat(String id) {}
+        if (cacheExists) {
+            first.cache(key);
+        }
+
+        first.transaction().executeWithoutResult(status -> {
+            evictOnSecond(key);
+            first.catalog().get(key, new Seat(key), () -> "old");
+        });
+
+        assertThat(first.cached(key, new Seat(key))).isNull();
+        assertThat(first.counts(key).clears(ClearReason.UNSUPPORTED_KEY).sum()).isZero();
+    }
+
+    @Test
     @ExtendWith(OutputCaptureExtension.class)
     void keyWithoutPortableFormClearsElsewhere(CapturedOutput output) {
         second.fill(key, Path.of("a"));

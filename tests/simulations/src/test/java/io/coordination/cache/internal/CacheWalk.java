@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ final class CacheWalk {
         OTHER_SETTINGS,
         OTHER_KEYS,
         FAILING_CACHE,
+        ONE_CACHE_STAYS_DOWN,
         FLOOD
     }
 
@@ -50,10 +52,15 @@ final class CacheWalk {
     private final VirtualTime time;
     private final List<Instance> instances = new ArrayList<>();
     private final int[] rows = new int[KEYS];
-    private final Map<Integer, Integer> redis = new HashMap<>();
+
+    /** The entries of the shared caches. Each cache is loaded from the one before it. */
+    private final List<Map<Integer, Integer>> redis = new ArrayList<>();
+
     private final int[] evictedFromRedis = new int[KEYS];
     private final boolean usesRedis;
     private final boolean usesOnlyRedis;
+    private boolean hasHotKey;
+    private boolean isLoadingHotKey;
     private boolean isRedisFailing;
     private boolean isHealthy = true;
     private int interruptedThreads;
@@ -66,6 +73,8 @@ final class CacheWalk {
         time = network.time;
         usesRedis = random.nextInt(3) > 0;
         usesOnlyRedis = random.nextBoolean();
+        hasHotKey = random.nextBoolean();
+        IntStream.range(0, random.nextBoolean() ? 1 : 4).forEach(level -> redis.add(new HashMap<>()));
     }
 
     /** Returns the number of cache hits. */
@@ -94,7 +103,10 @@ final class CacheWalk {
     private void inject(Fault fault, Instance victim) {
         isHealthy = fault == Fault.NONE || fault == Fault.REPLACEMENT;
         switch (fault) {
-            case NONE -> IntStream.range(0, 10).forEach(round -> burstAndCheck(AFTER_COMMIT));
+            case NONE -> {
+                IntStream.range(0, 10).forEach(round -> burstAndCheck(AFTER_COMMIT));
+                victim.requireUnblocked();
+            }
             case LOST_MESSAGES -> {
                 network.faultRate = 0.3;
                 instances.forEach(instance -> instance.loadSlowly(random.nextInt(KEYS)));
@@ -104,7 +116,9 @@ final class CacheWalk {
             }
             case KILL -> {
                 duringBurst(() -> victim.exit(Duration.ofSeconds(8)));
+
                 burstAndCheck(AFTER_FAULT);
+                instances.get(0).requireUnblocked();
             }
             case SHORT_PAUSE -> {
                 duringBurst(() -> victim.process.pause(Duration.ofSeconds(1)));
@@ -162,16 +176,40 @@ final class CacheWalk {
                 victim.derived.keyStructure = 1;
                 burstAndCheck(AFTER_COMMIT);
             }
-            case FAILING_CACHE -> {
-                isRedisFailing = true;
-                burst();
-                isRedisFailing = false;
-                check(Duration.ofSeconds(3));
-            }
+            case FAILING_CACHE -> failRedisDuringBurst();
+            case ONE_CACHE_STAYS_DOWN -> evictBesideBrokenCache(victim);
             case FLOOD -> {
                 victim.flood();
                 check(AFTER_COMMIT);
             }
+        }
+    }
+
+    private void failRedisDuringBurst() {
+        isRedisFailing = true;
+        burst();
+        isRedisFailing = false;
+        check(Duration.ofSeconds(3));
+    }
+
+    private void evictBesideBrokenCache(Instance writer) {
+        SimulatedCache broken = new SimulatedCache(9, true, new HashMap<>(), () -> {
+            throw new UncheckedIOException(new IOException("Another Redis does not answer"));
+        });
+        for (int key = 0; key < KEYS; key++) {
+            rows[key]++;
+            CacheChanges changes = new CacheChanges().evict(broken.slot(key));
+            for (SimulatedCache cache : writer.caches()) {
+                changes.evict(cache.slot(key));
+            }
+            writer.coordinator.evictLater(changes);
+            check(AFTER_COMMIT);
+        }
+        failRedisDuringBurst();
+        writer.local.entries.put(1, rows[1]);
+        check(Duration.ofSeconds(3));
+        if (!writer.local.entries.containsKey(1)) {
+            throw new AssertionError("a cache is cleared without need");
         }
     }
 
@@ -235,7 +273,7 @@ final class CacheWalk {
         running.forEach(instance -> requireCurrent(instance.local.entries));
         time.advance(usesRedis ? extraForRedis : Duration.ZERO);
         running.forEach(instance -> requireCurrent(instance.derived.entries));
-        requireCurrent(redis);
+        redis.forEach(this::requireCurrent);
         if (violation != null) {
             throw new AssertionError(violation);
         }
@@ -244,18 +282,26 @@ final class CacheWalk {
     private void requireCurrent(Map<Integer, Integer> entries) {
         entries.forEach((key, version) -> {
             if (version != rows[key]) {
-                throw new AssertionError("a stale entry stays\n" + entries + " of "
-                        + (entries == redis ? "Redis" : "an instance") + ", rows " + Arrays.toString(rows));
+                throw new AssertionError("a stale entry stays\n" + entries + ", rows " + Arrays.toString(rows));
             }
         });
     }
 
     /** Lets the other threads and processes run while the calling one is in a call to a cache. */
     private void letOthersRun() {
-        if (interruptedThreads < 3 && random.nextInt(8) == 0) {
+        if (interruptedThreads < 3 && !isLoadingHotKey && random.nextInt(8) == 0) {
             interruptedThreads++;
             time.advance(Duration.ofNanos(network.micros(8_000)));
             interruptedThreads--;
+        }
+    }
+
+    /** Models a key that is read so often that each instance loads it between any two calls to Redis. */
+    private void loadHotKey() {
+        if (hasHotKey && !isLoadingHotKey) {
+            isLoadingHotKey = true;
+            instances.forEach(instance -> instance.loadAtOnce(1));
+            isLoadingHotKey = false;
         }
     }
 
@@ -267,7 +313,9 @@ final class CacheWalk {
         /** Is loaded from one of the other caches. */
         final SimulatedCache derived = new SimulatedCache(2, false, new HashMap<>(), CacheWalk.this::letOthersRun);
 
-        final SimulatedCache shared = new SimulatedCache(3, true, redis, this::callRedis);
+        final List<SimulatedCache> shared = IntStream.range(0, redis.size())
+                .mapToObj(level -> new SimulatedCache(8 - level, true, redis.get(level), this::callRedis))
+                .toList();
         final int[] evicted = new int[KEYS];
         final boolean sendsEvictions;
         int openTransactions;
@@ -281,14 +329,25 @@ final class CacheWalk {
             instances.add(this);
         }
 
+        /** Returns the caches in the worst order for evictions: each one before its source. */
         List<SimulatedCache> caches() {
-            return !usesRedis
-                    ? List.of(derived, local)
-                    : usesOnlyRedis ? List.of(shared) : List.of(derived, local, shared);
+            List<SimulatedCache> all = new ArrayList<>(usesRedis ? shared : List.of());
+            all.addAll(usesRedis && usesOnlyRedis ? List.of() : List.of(local, derived));
+            Collections.reverse(all);
+            return all;
+        }
+
+        Integer getFromSource(SimulatedCache cache, int key) {
+            if (cache.equals(derived)) {
+                return get(usesRedis ? shared.get(shared.size() - 1) : local, key);
+            }
+            int level = shared.indexOf(cache);
+            return level > 0 ? get(shared.get(level - 1), key) : null;
         }
 
         void callRedis() {
             letOthersRun();
+            loadHotKey();
             if (process.isDead || isRedisFailing && random.nextBoolean()) {
                 throw new UncheckedIOException(new IOException("Redis does not answer"));
             }
@@ -316,10 +375,31 @@ final class CacheWalk {
             return version;
         }
 
+        void requireUnblocked() {
+            for (SimulatedCache cache : caches()) {
+                if (!IntStream.range(0, KEYS)
+                        .allMatch(key ->
+                                coordinator.isCurrent(new CacheValue(cache.slot(key), null, coordinator.now())))) {
+                    throw new AssertionError("an entry stays blocked");
+                }
+            }
+        }
+
         void readAfterPause() {
             if (IntStream.range(0, KEYS)
                     .anyMatch(key -> get(local, key) != null && local.entries.get(key) != rows[key])) {
                 violation = "a stale entry is read after a pause";
+            }
+        }
+
+        void loadAtOnce(int key) {
+            for (SimulatedCache cache : caches()) {
+                if (process.isRunning() && get(cache, key) == null) {
+                    int version = Objects.requireNonNullElse(getFromSource(cache, key), rows[key]);
+                    apply(
+                            new CacheChanges().fill(new CacheValue(cache.slot(key), version, coordinator.now())),
+                            () -> {});
+                }
             }
         }
 
@@ -329,7 +409,7 @@ final class CacheWalk {
             int snapshot = rows[key];
             process.after(network.micros(random.nextBoolean() ? 10 : 10_000), () -> {
                 if (get(cache, key) == null) {
-                    Integer cached = cache.equals(derived) ? get(usesRedis ? shared : local, key) : null;
+                    Integer cached = getFromSource(cache, key);
                     CacheValue value = new CacheValue(
                             cache.slot(key), Objects.requireNonNullElse(cached, snapshot), coordinator.now());
                     process.after(network.micros(random.nextBoolean() ? 10 : 10_000), () -> {
@@ -407,6 +487,7 @@ final class CacheWalk {
             CacheChanges changes = new CacheChanges();
             caches().forEach(cache -> IntStream.range(1, 700).forEach(key -> changes.evict(cache.slot(key))));
             interruptedThreads = Integer.MAX_VALUE;
+            hasHotKey = false;
             apply(changes, () -> {});
         }
 
@@ -416,18 +497,12 @@ final class CacheWalk {
         }
 
         void apply(CacheChanges changes, Runnable afterwards) {
-            advance(coordinator.begin(changes), afterwards);
-        }
-
-        void advance(CacheUpdate update, Runnable afterwards) {
+            PendingUpdate update = coordinator.begin(changes);
             AtomicBoolean isFinished = new AtomicBoolean();
             Runnable finish = () -> {
                 if (!isFinished.getAndSet(true)) {
                     try {
-                        if (update.advance()) {
-                            advance(update, afterwards);
-                            return;
-                        }
+                        update.finish();
                     } catch (UncheckedIOException expected) {
                         // The application ignores errors of its cache
                     }

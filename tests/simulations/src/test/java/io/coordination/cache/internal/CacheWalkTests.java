@@ -92,10 +92,17 @@ class CacheWalkTests {
                 stale("a gap is ignored", sources, "clear.accept(ClearReason.MISSED_EVICTIONS);", ""),
                 stale("a pause is ignored", sources, "clear.accept(ClearReason.PAUSED);", ""),
                 stale("a read does not notice a pause", CacheCoordinator.class, "|| exchange.isCurrent()", "|| true"),
-                stale("a silent process is ignored", sources, "&& !source.hasLeft", "&& source == null"),
+                new Mutation(
+                        "a silent process is ignored",
+                        "a stale entry .*|an entry stays blocked",
+                        Mutant.of(sources, "&& !source.hasLeft", "&& source == null")),
                 stale("an instance that was never heard is ignored", sources, "onLost(node, now);", ""),
                 stale("a lost instance counts as dead", sources, "now >= lostClearAt", "false"),
-                stale("an unreachable instance is ignored", sources, "now - silent.getValue() >= TIMEOUT", "false"),
+                stale(
+                        "an unreachable instance is ignored",
+                        sources,
+                        "if (now - silent.getValue() >= TIMEOUT)",
+                        "if (false)"),
                 stale("other settings are ignored", sources, "notice.settings() != settings", "false"),
                 stale("a failure of discovery is ignored", sources, "now - discoveryFailsSince >= TIMEOUT", "false"),
                 stale("a stop during work counts as complete", CacheCoordinator.class, "isIdle &&", ""),
@@ -127,25 +134,46 @@ class CacheWalkTests {
     }
 
     static Stream<Mutation> sharedCacheMutations() {
-        Class<?> update = CacheUpdate.class;
+        Class<?> update = PendingUpdate.class;
         return Stream.of(
                 stale(
                         "confirmations are not awaited",
                         EvictionSources.class,
                         "source.confirmed >= sequence",
                         "$0 || true"),
-                stale("several entries take only one round", update, "? 2 : 1", "? 1 : 1"),
+                stale(
+                        "entries are not blocked during their removal",
+                        update,
+                        "changes.evictsSeveralEntries()",
+                        "false"),
+                new Mutation(
+                        "entries are not unblocked", "an entry stays blocked", Mutant.of(update, "unblock.run();", "")),
+                stale(
+                        "a failing cache holds up the others",
+                        Removals.class,
+                        "failed.size() < changes.evictedRegions(filter).size()",
+                        "failed.isEmpty()"),
+                stale(
+                        "local evictions wait for a failing cache",
+                        CacheCoordinator.class,
+                        "begin(changes.onlyLocalEvictions()).finish();",
+                        ""),
+                stale(
+                        "a clear after a crash is not announced",
+                        IncomingEvictions.class,
+                        "background.add(clearsOf(Removals.ALL, reason));",
+                        "removals.removeOrRetry(clearsOf(Removals.ALL, reason), Removals.ALL);"),
                 stale(
                         "an unconfirmed eviction is not repeated",
                         update,
-                        "removals.repeatAfter(changes, confirmed);",
+                        "background.addAfter(changes, confirmed);",
                         ""),
                 stale(
                         "an overtaken write is not awaited",
                         EvictionHistory.class,
                         "undone.add(write.value.settled());",
                         ""),
-                stale("a failed eviction is not repeated", Removals.class, "repeat(changes);", ""),
+                stale("a failed eviction is not repeated", Removals.class, "retries.requestAfter(RETRY_DELAY);", ""),
                 stale(
                         "a shared cache is not cleared after a crash",
                         IncomingEvictions.class,

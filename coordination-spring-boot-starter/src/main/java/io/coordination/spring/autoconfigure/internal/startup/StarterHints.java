@@ -74,6 +74,10 @@ public final class StarterHints implements RuntimeHintsRegistrar {
                         classLoader,
                         "org.springframework.data.redis.cache.RedisCache",
                         MemberCategory.INVOKE_DECLARED_METHODS);
+        ifPresent(
+                "org.springframework.data.redis.cache.DefaultRedisCacheWriter",
+                classLoader,
+                type -> ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField));
         ifPresent(Boot3HealthIndicator.TYPE, classLoader, hints.proxies()::registerJdkProxy);
         for (String name : Boot3HealthIndicator.REFLECTED) {
             hints.reflection()

@@ -5,36 +5,40 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Changes of this instance that are being applied. The caller alternates between waiting for {@link #whenReady} and
- * calling {@link #advance}. Not thread-safe.
+ * Changes of this instance that are being applied. The caller waits for {@link #whenReady}, and then calls {@link
+ * #finish}. Not thread-safe.
  *
  * <p>A shared entry is removed after the other instances have confirmed its eviction, because they can store an older
- * value until then. Several entries take two such rounds, because one may be loaded from another during the first.
+ * value until then. Several entries stay blocked on all instances until the last one is removed, because one may be
+ * loaded from another.
  */
-public final class CacheUpdate {
+public final class PendingUpdate {
 
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
 
     private final CacheChanges changes;
     private final EvictionHistory history;
     private final Removals removals;
+    private final BackgroundEvictions background;
     private final EvictionExchange exchange;
     private final Runnable onFinished;
     private final Evictions evictions;
     private final List<Write> writes;
-    private int remainingRounds;
+    private Runnable unblock = () -> {};
 
     CompletableFuture<?> confirmed = DONE;
 
-    CacheUpdate(
+    PendingUpdate(
             CacheChanges changes,
             EvictionHistory history,
             Removals removals,
+            BackgroundEvictions background,
             EvictionExchange exchange,
             Runnable onFinished) {
         this.changes = changes;
         this.history = history;
         this.removals = removals;
+        this.background = background;
         this.exchange = exchange;
         this.onFinished = onFinished;
         this.evictions = changes.toHashes(slot -> true);
@@ -49,39 +53,35 @@ public final class CacheUpdate {
         changes.evictions.forEach((region, slots) -> region.counts().sent.add(slots.size()));
         changes.clears.keySet().forEach(region -> region.counts().sent.increment());
         changes.countClears();
-        if (changes.evictsFrom(Removals.SHARED)) {
-            remainingRounds = changes.evictsSeveralEntries() ? 2 : 1;
-            confirmed = CompletableFuture.allOf(exchange.publishAndConfirm(portableEvictions()), overtakenWritesUndone);
+        Evictions portable = changes.toHashes(CacheSlot::isPortable);
+        if (changes.evictsFromSharedCache()) {
+            if (changes.evictsSeveralEntries()) {
+                unblock = exchange.block(portable);
+            }
+            confirmed = CompletableFuture.allOf(exchange.publishAndConfirm(portable), overtakenWritesUndone);
         } else {
-            exchange.publish(portableEvictions());
+            exchange.publish(portable);
         }
         removals.removeOrRetry(changes, Removals.LOCAL);
     }
 
-    private Evictions portableEvictions() {
-        return changes.toHashes(CacheSlot::isPortable);
-    }
-
     /** Completes when further waiting for the other instances is of no use. The caller may stop waiting earlier. */
     public CompletableFuture<?> whenReady() {
-        return removals.isWaiting() ? DONE : confirmed;
+        return background.isWaiting() ? DONE : confirmed;
     }
 
     /**
-     * Takes the next step, and returns whether another one follows. Evictions that are not confirmed yet are repeated
-     * once they are.
+     * Removes the shared entries, and stores the values. Evictions that are not confirmed yet are repeated once they are.
      *
-     * @throws RuntimeException the first failure of a cache to store a value; no step follows
+     * @throws RuntimeException the first failure of a cache to store a value
      */
-    public boolean advance() {
+    public void finish() {
         boolean isConfirmed = confirmed.isDone();
         boolean isRemoved = removals.removeOrRetry(changes, Removals.SHARED);
         if (!isConfirmed) {
-            removals.repeatAfter(changes, confirmed);
-        } else if (isRemoved && --remainingRounds > 0) {
-            confirmed = exchange.publishAndConfirm(portableEvictions());
-            return true;
+            background.addAfter(changes, confirmed);
         }
+        unblock.run();
         history.end(evictions);
         try {
             for (Write write : writes) {
@@ -89,7 +89,7 @@ public final class CacheUpdate {
                     store(write);
                 }
             }
-            return false;
+
         } finally {
             writes.stream().filter(write -> !write.value.settled().isDone()).forEach(this::discard);
             onFinished.run();
@@ -103,7 +103,7 @@ public final class CacheUpdate {
         } catch (RuntimeException failure) {
             if (slot.region().isShared()) {
                 // The value may still arrive, or an unreadable entry may be in its way
-                removals.repeat(new CacheChanges().evict(slot));
+                background.add(new CacheChanges().evict(slot));
             }
             throw failure;
         }
