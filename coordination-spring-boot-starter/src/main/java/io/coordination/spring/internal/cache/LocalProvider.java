@@ -3,6 +3,7 @@ package io.coordination.spring.internal.cache;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.Map;
 import javax.cache.configuration.CompleteConfiguration;
+import org.ehcache.spi.loaderwriter.CacheLoaderWriterConfiguration;
 
 /** The supported kinds of local caches. The methods take the native cache, and do not change its statistics of hits. */
 @SuppressWarnings("unchecked") // Spring declares all keys and values as Object
@@ -76,6 +77,12 @@ enum LocalProvider {
         /** With a writer, an eviction would also delete the data behind the cache. */
         @Override
         boolean hasLoader(Object cache) {
+            if (cache.getClass().getName().startsWith("org.ehcache.")) {
+                // A cache from ehcache.xml has no CompleteConfiguration
+                org.ehcache.Cache<?, ?> ehcache = ((javax.cache.Cache<?, ?>) cache).unwrap(org.ehcache.Cache.class);
+                return ehcache.getRuntimeConfiguration().getServiceConfigurations().stream()
+                        .anyMatch(CacheLoaderWriterConfiguration.class::isInstance);
+            }
             CompleteConfiguration<?, ?> configuration =
                     ((javax.cache.Cache<?, ?>) cache).getConfiguration(CompleteConfiguration.class);
             return configuration.isReadThrough() || configuration.isWriteThrough();

@@ -38,7 +38,8 @@ final class LocalRegion implements CacheRegion {
     private final Map<Long, List<Object>> index = new ConcurrentHashMap<>();
     private final AtomicLong additionsUntilPruning = new AtomicLong(MIN_PRUNED_SIZE);
     private final Set<Long> structures = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final AtomicBoolean hasWarnedOfUnsupportedKey = new AtomicBoolean();
+    private final AtomicBoolean hasWarnedOfWrongType = new AtomicBoolean();
     private volatile boolean isUsed;
 
     LocalRegion(String name, LocalProvider provider, WeakReference<Object> nativeCache, CacheCounts counts) {
@@ -164,13 +165,23 @@ final class LocalRegion implements CacheRegion {
 
         @Override
         public void remove() {
-            if (unsupportedType != null && !region.hasWarned.getAndSet(true)) {
+            if (unsupportedType != null && !region.hasWarnedOfUnsupportedKey.getAndSet(true)) {
                 log.warn(
                         "An eviction from the cache \"{}\" clears the whole cache on the other instances, because they cannot compare a key that contains {}. Build the key from ids, text, numbers, enums, times or records, as in key = \"#product.id\".",
                         region.name,
                         unsupportedType.getName());
             }
-            target.evict(key);
+            try {
+                target.evict(key);
+            } catch (ClassCastException wrongType) {
+                // The cache cannot have such an entry, and a retry would fail again
+                if (!region.hasWarnedOfWrongType.getAndSet(true)) {
+                    log.warn(
+                            "An eviction from the cache \"{}\" has no effect on this instance, because the cache accepts no {} as a key. Use the same key as in @Cacheable.",
+                            region.name,
+                            key.getClass().getName());
+                }
+            }
         }
     }
 }

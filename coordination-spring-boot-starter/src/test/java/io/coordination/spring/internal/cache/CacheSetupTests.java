@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.ehcache.spi.loaderwriter.CacheLoaderWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -210,6 +211,24 @@ class CacheSetupTests {
         }
 
         @Bean
+        CacheManager ehcache() {
+            return CachingInstance.ehcacheManager(
+                    "writing",
+                    cache -> cache.withLoaderWriter(new CacheLoaderWriter<>() {
+                        @Override
+                        public Object load(String key) {
+                            return key;
+                        }
+
+                        @Override
+                        public void write(String key, Object value) {}
+
+                        @Override
+                        public void delete(String key) {}
+                    }));
+        }
+
+        @Bean
         Runnable importer(Cache prices) {
             return prices::clear;
         }
@@ -256,6 +275,7 @@ class CacheSetupTests {
                         "coordination.caches.names=*"))
                 .hasMessageContainingAll(
                         "\"loading\" must not have a CacheLoader",
+                        "\"writing\" must not have a CacheLoader",
                         "\"custom\" must be Spring's own",
                         "\"local subclass\" must be Spring's own",
                         "\"shared subclass\" must be Spring's own",

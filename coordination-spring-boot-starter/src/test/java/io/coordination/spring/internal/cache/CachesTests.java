@@ -55,7 +55,7 @@ import reactor.core.scheduler.Schedulers;
 @Timeout(120)
 class CachesTests {
 
-    private static final List<String> CACHES = List.of("map", "caffeine", "jcache", "aware", "redis");
+    private static final List<String> CACHES = List.of("map", "caffeine", "jcache", "ehcache", "aware", "redis");
     private static final Applications applications = new Applications();
     private static CachingInstance first;
     private static CachingInstance second;
@@ -121,7 +121,8 @@ class CachesTests {
     static Stream<Arguments> reads() {
         return CACHES.stream()
                 .flatMap(cache -> Stream.of(Read.values())
-                        .filter(read -> !cache.equals("jcache") || read.compareTo(Read.FUTURE) < 0)
+                        .filter(read ->
+                                !List.of("jcache", "ehcache").contains(cache) || read.compareTo(Read.FUTURE) < 0)
                         .map(read -> Arguments.of(cache, read)));
     }
 
@@ -549,6 +550,17 @@ class CachesTests {
         assertThat(first.cached(key, Path.of("c"))).isEqualTo("old");
         assertThat(second.counts(key).clears(ClearReason.UNSUPPORTED_KEY).sum()).isPositive();
         assertThat(output).containsOnlyOnce("clears the whole cache on the other instances");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void keyOfTheWrongTypeHoldsUpNoOtherEviction(CapturedOutput output) {
+        first.fill("ehcache", key);
+
+        first.transaction().executeWithoutResult(status -> Stream.of(7, key).forEach(first.cache("ehcache")::evict));
+
+        assertThat(first.cached("ehcache", key)).isNull();
+        assertThat(output).contains("accepts no java.lang.Integer as a key");
     }
 
     @Test

@@ -9,15 +9,21 @@ import io.coordination.cache.internal.CacheCounts;
 import io.coordination.cache.internal.ClearReason;
 import io.coordination.redis.RealRedis;
 import io.coordination.spring.defaults.Applications;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.cache.configuration.MutableConfiguration;
 import javax.sql.DataSource;
+import org.ehcache.config.builders.CacheConfigurationBuilder;
+import org.ehcache.config.builders.ConfigurationBuilder;
+import org.ehcache.config.builders.ResourcePoolsBuilder;
+import org.ehcache.jsr107.EhcacheCachingProvider;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -43,7 +49,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** An instance with the caches map, caffeine, jcache, aware and redis. Any other name creates a map. */
+/** An instance with the caches map, caffeine, jcache, ehcache, aware and redis. Any other name creates a map. */
 record CachingInstance(ConfigurableApplicationContext context) {
 
     static final ThreadLocal<String> TENANT = ThreadLocal.withInitial(() -> "");
@@ -82,6 +88,11 @@ record CachingInstance(ConfigurableApplicationContext context) {
         }
 
         @Bean
+        CacheManager ehcache() {
+            return ehcacheManager("ehcache", UnaryOperator.identity());
+        }
+
+        @Bean
         CacheManager aware() {
             return new TransactionAwareCacheManagerProxy(new ConcurrentMapCacheManager("aware"));
         }
@@ -111,6 +122,19 @@ record CachingInstance(ConfigurableApplicationContext context) {
         CacheResolver byFirstArgument(CacheManager all) {
             return call -> List.of(all.getCache((String) call.getArgs()[0]));
         }
+    }
+
+    /** Configures the cache outside of the JCache API, as ehcache.xml does. Its keys must be text. */
+    static JCacheCacheManager ehcacheManager(
+            String name, UnaryOperator<CacheConfigurationBuilder<String, Object>> customizer) {
+        var cache = CacheConfigurationBuilder.newCacheConfigurationBuilder(
+                String.class, Object.class, ResourcePoolsBuilder.heap(1_000));
+        return new JCacheCacheManager(new EhcacheCachingProvider()
+                .getCacheManager(
+                        URI.create(name),
+                        ConfigurationBuilder.newConfigurationBuilder()
+                                .withCache(name, customizer.apply(cache))
+                                .build()));
     }
 
     static CachingInstance start(Applications applications, String store, Class<?> advice, String... properties) {
