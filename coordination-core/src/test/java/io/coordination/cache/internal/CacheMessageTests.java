@@ -51,6 +51,16 @@ class CacheMessageTests {
                         .isThrownBy(() -> read(NOTICE.substring(0, 2 * length))));
     }
 
+    /** Any other reason would make the receiver announce a clear of its own, without end. */
+    @Test
+    void tooManyClearsDoNotLookLikeALostInstance() {
+        Evictions evictions = new Evictions();
+
+        IntStream.rangeClosed(1, 2_000).forEach(cache -> evictions.clear(cache, ClearReason.INSTANCE_LOST));
+
+        assertThat(evictions.clears).containsEntry(Evictions.ALL, ClearReason.TOO_MANY_KEYS);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 30, 1_990, 5_000})
     void anyNumberOfEvictionsFitsIntoOneMessage(int caches) throws Exception {

@@ -157,7 +157,7 @@ final class RedisStorage implements CacheStorage {
         }
     }
 
-    private final class RedisSlot implements Slot {
+    private static final class RedisSlot implements Slot {
         private final Region region;
         private final Object key;
         private final Cache cache;
