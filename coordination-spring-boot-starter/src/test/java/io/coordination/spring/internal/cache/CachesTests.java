@@ -472,6 +472,7 @@ class CachesTests {
                     .block();
             assertThat(second.cached("redis", key)).isEqualTo("new");
             first.catalog().clear("redis");
+            first.flushTo(second);
             return assertThat(second.cached("redis", key)).isEqualTo(null);
         });
 
@@ -570,6 +571,7 @@ class CachesTests {
 
         first.transaction()
                 .executeWithoutResult(status -> IntStream.range(0, 300).forEach(i -> cache.evict(key + i)));
+        first.flushTo(second);
 
         assertThat(IntStream.rangeClosed(0, 300).filter(i -> first.cached("redis", key + i) != null))
                 .containsExactly(300);
