@@ -2,6 +2,7 @@ package io.coordination.spring.internal.cache;
 
 import io.coordination.cache.internal.CacheCounts;
 import io.coordination.cache.internal.CacheRegion;
+import io.coordination.cache.internal.ClearReason;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.internal.cache.CacheStorage.Slot;
 import java.lang.ref.WeakReference;
@@ -174,10 +175,12 @@ final class LocalRegion implements CacheRegion {
             try {
                 target.evict(key);
             } catch (ClassCastException wrongType) {
-                // The cache cannot have such an entry, and a retry would fail again
+                // The intended entry is unknown, and a retry would fail again
+                region.clear();
+                region.counts.clears(ClearReason.UNSUPPORTED_KEY).increment();
                 if (!region.hasWarnedOfWrongType.getAndSet(true)) {
                     log.warn(
-                            "An eviction from the cache \"{}\" has no effect on this instance, because the cache accepts no {} as a key. Use the same key as in @Cacheable.",
+                            "An eviction from the cache \"{}\" clears the whole cache on this instance, because it accepts no {} as a key. Use the same key as in @Cacheable.",
                             region.name,
                             key.getClass().getName());
                 }

@@ -11,7 +11,9 @@ import io.coordination.spring.autoconfigure.EnableStarter;
 import io.coordination.spring.defaults.Applications;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -194,6 +196,62 @@ class CacheSetupTests {
         assertThatIllegalStateException()
                 .isThrownBy(() -> prices.get("a key that is too long"))
                 .withMessageContaining("must have a key serializer");
+    }
+
+    static final class RedisDatabaseOfEachTenant implements CacheManager, AutoCloseable {
+
+        private final List<LettuceConnectionFactory> factories = new ArrayList<>();
+        private final Map<String, CacheManager> managers = new HashMap<>();
+
+        RedisDatabaseOfEachTenant(Environment environment) {
+            for (String tenant : List.of("north", "south")) {
+                LettuceConnectionFactory factory = new LettuceConnectionFactory(
+                        "localhost", RealRedis.connections().getPort());
+                factory.getStandaloneConfiguration().setDatabase(factories.size());
+                factory.start();
+                factories.add(factory);
+                managers.put(
+                        tenant,
+                        RedisCacheManager.builder(factory)
+                                .cacheDefaults(RedisCacheConfiguration.defaultCacheConfig()
+                                        .prefixCacheNameWith(environment.getProperty("spring.application.name")))
+                                .build());
+            }
+        }
+
+        @Override
+        public Cache getCache(String name) {
+            return managers.get(CachingInstance.TENANT.get()).getCache(name);
+        }
+
+        @Override
+        public Collection<String> getCacheNames() {
+            return List.of("prices");
+        }
+
+        @Override
+        public void close() {
+            factories.forEach(LettuceConnectionFactory::destroy);
+        }
+    }
+
+    @Test
+    void managerMayChooseTheRedisDatabaseOfTheTenant() {
+        CacheManager manager = start(RedisDatabaseOfEachTenant.class);
+
+        for (String tenant : List.of("north", "south")) {
+            assertThat(as(
+                            tenant,
+                            () -> manager.getCache("prices")
+                                    .retrieve(7, () -> CompletableFuture.completedFuture(tenant))
+                                    .join()))
+                    .isEqualTo(tenant);
+        }
+        as("north", () -> manager.getCache("prices").invalidate());
+
+        assertThat(as("north", () -> manager.getCache("prices").get(7))).isNull();
+        assertThat(as("south", () -> manager.getCache("prices").get(7, String.class)))
+                .isEqualTo("south");
     }
 
     private static Object as(String tenant, Supplier<Object> work) {

@@ -555,12 +555,14 @@ class CachesTests {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void keyOfTheWrongTypeHoldsUpNoOtherEviction(CapturedOutput output) {
+    void keyOfTheWrongTypeLeavesNoStaleEntry(CapturedOutput output) {
         first.fill("ehcache", key);
+        first.fill("ehcache", "7");
 
         first.transaction().executeWithoutResult(status -> Stream.of(7, key).forEach(first.cache("ehcache")::evict));
 
         assertThat(first.cached("ehcache", key)).isNull();
+        assertThat(first.cached("ehcache", "7")).isNull();
         assertThat(output).contains("accepts no java.lang.Integer as a key");
     }
 
