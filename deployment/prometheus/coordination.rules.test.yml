@@ -392,6 +392,26 @@ tests:
         eval_time: 17m
         exp_samples: []
 
+  - name: a timer stays locked, after one instance alone has lost the database
+    interval: 15s
+    input_series:
+      - series: 'coordination_timers_overdue_seconds{job="shop", instance="shop-0"}'
+        values: '0+15x60 0x20'
+      - series: 'coordination_timers_overdue_seconds{job="shop", instance="shop-1"}'
+        values: '0x20 15+15x39 0x20'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 5m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 8m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationTimersLate", alertstate="firing", severity="warning", job="shop"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 17m
+        exp_samples: []
+
   - name: an instance dies before all others have received its last messages
     interval: 15s
     input_series:

@@ -263,6 +263,18 @@ groups:
             They stay until an operator redelivers or discards them. /actuator/coordinationpage shows the messages and their failures.
           runbook: docs/operating.md#coordinationdeadlettersstored
 
+      - alert: CoordinationTimersLate
+        expr: min by (job) (coordination_timers_overdue_seconds) > 30
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A timer of {{ $labels.job }} has been due for {{ $value | humanizeDuration }}, and has not fired'
+          description: >-
+            The dashboard lists the late timers. If it is one, look for an open transaction that has set or cancelled it. If there are many,
+            check the database and the logs.
+          runbook: docs/operating.md#coordinationtimerslate
+
       - alert: CoordinationBacklogOld
         expr: max by (job, topic, listener) (coordination_messages_backlog_age_seconds) > 300
         for: 1m

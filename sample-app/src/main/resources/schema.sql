@@ -10,7 +10,6 @@ create table if not exists seat (
     seat_number int not null,
     place int not null,
     reserved_by varchar(60),
-    reserved_until timestamp with time zone,
     -- The purchase that reserved the seat, so that a rollback releases only its own reservation
     reserved_in varchar(60)
 );

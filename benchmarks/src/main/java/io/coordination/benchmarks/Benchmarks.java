@@ -22,6 +22,7 @@ import io.coordination.benchmarks.state.StateSuite;
 import io.coordination.benchmarks.stores.PermitsSuite;
 import io.coordination.benchmarks.stores.Selection;
 import io.coordination.benchmarks.stores.StoresSuite;
+import io.coordination.benchmarks.timers.TimersSuite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -85,6 +86,7 @@ public final class Benchmarks {
         benchmarks.put("jobs", () -> new JobsSuite(rounds, System.getenv()).run());
         benchmarks.put("copies", () -> new DiscoverySuite(System.getenv()).run());
         benchmarks.put("browsers", () -> new BrowsersSuite(rounds).run());
+        benchmarks.put("timers", () -> new TimersSuite(rounds).run());
         benchmarks.put("caches", () -> new CachesSuite(rounds).run());
         benchmarks.put("page", PageSuite::run);
         benchmarks.put("states", () -> new StateSuite(comparison).run());

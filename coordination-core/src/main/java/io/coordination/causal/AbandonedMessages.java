@@ -173,12 +173,7 @@ final class AbandonedMessages {
     }
 
     private CompletableFuture<MessageId> send(Row row) {
-        PendingMessage message = new PendingMessage(
-                        row.topic(),
-                        row.payload(),
-                        PublishOptions.defaults().withHeaders(row.headers()),
-                        messages.queue.capacity)
-                .withRow(row);
+        PendingMessage message = PendingMessage.of(row, messages.queue.capacity);
         message.reserveCapacity();
         messages.queue.add(message);
         return message.stage();

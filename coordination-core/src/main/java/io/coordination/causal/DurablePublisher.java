@@ -110,7 +110,7 @@ final class DurablePublisher {
         return isCommitted && !entry.isUndone().getAsBoolean();
     }
 
-    private boolean needsBroadcast(MessageLog log, String topic) {
+    boolean needsBroadcast(MessageLog log, String topic) {
         List<ProcessId> processes = receivers.get();
         return processes == null || !log.isSufficient(topic, processes);
     }
@@ -118,9 +118,19 @@ final class DurablePublisher {
     private void completeWithoutBroadcast(PendingMessage message, MessageId id) {
         message.stage().onTransactionEnded();
         message.releaseCapacity();
-        observers.tell(observer ->
-                observer.published(message.topic(), id, message.payload().length()));
+        reportPublished(message.topic(), id, message.payload());
         sender.queue.finish(message, id, null);
+    }
+
+    void reportPublished(String topic, MessageId id, Body payload) {
+        observers.tell(observer -> observer.published(topic, id, payload.length()));
+    }
+
+    /** Broadcasts a message that has no caller to refuse, and so waits for capacity as long as necessary. */
+    void broadcastCommitted(Outbox.Row row) {
+        PendingMessage message = PendingMessage.of(row, sender.queue.capacity);
+        sender.queue.capacity.await(message.payload(), message.options());
+        sender.queue.add(message);
     }
 
     /** The caller gets the id of the message in the log, as listeners do. */

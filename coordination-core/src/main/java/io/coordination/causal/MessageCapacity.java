@@ -50,6 +50,11 @@ final class MessageCapacity {
                 interrupt);
     }
 
+    /** Like {@link #reserve}, without a timeout. */
+    void await(Body payload, PublishOptions options) {
+        freeBytes.acquireUninterruptibly(bytesOf(payload, options));
+    }
+
     void release(Body payload, PublishOptions options) {
         freeBytes.release(bytesOf(payload, options));
     }

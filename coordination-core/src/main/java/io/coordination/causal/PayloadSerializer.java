@@ -10,7 +10,6 @@ import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Serializes and deserializes payloads. A {@link Body} is sent unchanged, so that this library's own messages do not
@@ -20,13 +19,12 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
 
     /** Sends a serialized payload, whose headers are in the options. */
     @FunctionalInterface
-    interface Sender {
-        CompletionStage<MessageId> send(String topic, Body payload, PublishOptions options);
+    interface Sender<T> {
+        T send(String topic, Body payload, PublishOptions options);
     }
 
     /** Serializes a payload, adds the headers of its type and of the caller's context, and sends it. */
-    CompletionStage<MessageId> publish(
-            String topic, Object payload, PublishOptions options, int maxBytes, Sender sender) {
+    <T> T publish(String topic, Object payload, PublishOptions options, int maxBytes, Sender<T> sender) {
         Body body = write(topic, payload, maxBytes);
         if (payload instanceof Body) {
             return sender.send(topic, body, options);

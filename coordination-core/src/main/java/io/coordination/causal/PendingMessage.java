@@ -24,6 +24,11 @@ record PendingMessage(
         this(topic, payload, options, new CommitStage<>(), null, capacity);
     }
 
+    static PendingMessage of(Row stored, MessageCapacity capacity) {
+        PublishOptions options = PublishOptions.defaults().withHeaders(stored.headers());
+        return new PendingMessage(stored.topic(), stored.payload(), options, capacity).withRow(stored);
+    }
+
     PendingMessage withRow(Row value) {
         return new PendingMessage(topic, payload, options, stage, value, capacity);
     }

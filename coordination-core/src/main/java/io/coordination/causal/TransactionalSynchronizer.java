@@ -1,7 +1,9 @@
 package io.coordination.causal;
 
 import io.coordination.Transactions;
+import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
 import io.coordination.causal.MessageRefusedException.Reason;
+import io.coordination.causal.internal.MessageLog;
 import io.coordination.channel.Body;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
@@ -73,6 +75,10 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
                     durableMessages, target::findReceivers, transactions, refusalFactory, maxUnhandledBytes);
             abandonedMessages =
                     new AbandonedMessages(durableMessages, Objects.requireNonNull(builder.lockManager, "locks"));
+            if (outbox instanceof MessageLog log) {
+                log.attach(new DelayedMessages(
+                        this::isDurableTopic, payloadSerializer, durablePublisher, log, abandonedMessages));
+            }
         } else {
             durableMessages = null;
             durablePublisher = null;
@@ -102,6 +108,11 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
                 ? target.publish(topic, payload, options)
                 : payloadSerializer.publish(
                         topic, payload, options, MessageSettings.LARGEST_PAYLOAD, this::publishAfterCommit);
+    }
+
+    private boolean isDurableTopic(String topic) {
+        return publishingByTopic.get(topicKeyResolver.apply(topic)) == Publishing.DURABLE
+                || isDurable.test(topic, PublishOptions.defaults());
     }
 
     private CompletionStage<MessageId> publishAfterCommit(String topic, Body payload, PublishOptions options) {

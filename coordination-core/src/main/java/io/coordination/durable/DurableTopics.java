@@ -6,6 +6,7 @@ import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.Outbox;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.channel.Channel;
+import io.coordination.durable.internal.TimerTopics;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,11 @@ public final class DurableTopics {
      */
     public void resume() {
         topics.resume();
+    }
+
+    /** {@return the parts that timers use} */
+    public TimerTopics forTimers() {
+        return new TopicsForTimers(topics, outbox);
     }
 
     /** {@return the management view of all listeners and their dead letters} */

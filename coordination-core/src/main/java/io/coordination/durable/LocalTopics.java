@@ -42,7 +42,7 @@ final class LocalTopics {
     final Map<String, DurableTopic> topicsByName = new ConcurrentSkipListMap<>();
 
     private final SerialTask heartbeatTask;
-    private final boolean needsReceivers;
+    private volatile boolean needsReceivers;
 
     /** Null until the database has responded. */
     private volatile @Nullable Boolean hasTables;
@@ -85,6 +85,15 @@ final class LocalTopics {
         topicsByName.computeIfAbsent(topic, name -> new DurableTopic(name, context, links, executor));
         if (mayHaveTables() && isStarted) {
             heartbeatTask.request();
+        }
+    }
+
+    /** Like {@link #add}, after {@link #registerReceivers} and before the links open. */
+    void addBeforeStart(String topic) {
+        add(topic);
+        if (!needsReceivers) {
+            needsReceivers = true;
+            registerReceivers();
         }
     }
 

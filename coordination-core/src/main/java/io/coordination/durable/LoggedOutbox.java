@@ -3,9 +3,12 @@ package io.coordination.durable;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
+import io.coordination.causal.internal.DelayedPublisher;
 import io.coordination.causal.internal.MessageLog;
 import io.coordination.channel.Body;
+import io.coordination.discovery.Registry.Entry;
 import io.coordination.durable.TopicLog.AddedMessage;
+import io.coordination.job.JobStore.Row;
 import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The outbox of an instance with durable topics, together with their log. */
 final class LoggedOutbox implements Outbox, MessageLog {
@@ -25,6 +29,9 @@ final class LoggedOutbox implements Outbox, MessageLog {
     private final Outbox outbox;
     private final LocalTopics topics;
     private final TopicLog log;
+
+    /** Null until a synchronizer has been built with this outbox. */
+    volatile @Nullable DelayedPublisher delayedPublisher;
 
     LoggedOutbox(Outbox outbox, LocalTopics topics) {
         this.outbox = outbox;
@@ -50,9 +57,16 @@ final class LoggedOutbox implements Outbox, MessageLog {
     @Override
     public Entry append(ProcessId owner, String topic, Body payload, Headers headers) {
         AddedMessage added = log.append(owner, topic, payload, headers, () -> topics.onCommit(topic));
-        String key = added.row().key();
-        return new Entry(
-                key, added.id(), new Row(WITHOUT_ROW + key, owner, null, topic, payload, headers), added.isUndone());
+        return new Entry(added.row().key(), added.id(), withoutRow(added.row()), added.isUndone());
+    }
+
+    static Row withoutRow(Row row) {
+        return new Row(WITHOUT_ROW + row.key(), row.owner(), null, row.topic(), row.payload(), row.headers());
+    }
+
+    @Override
+    public void attach(DelayedPublisher publisher) {
+        delayedPublisher = publisher;
     }
 
     @Override

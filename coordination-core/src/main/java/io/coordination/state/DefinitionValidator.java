@@ -1,5 +1,6 @@
 package io.coordination.state;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -64,14 +65,39 @@ final class DefinitionValidator {
             S state, List<Transition<S, E>> transitions, List<String> problems) {
         for (int i = 0; i < transitions.size(); i++) {
             Transition<S, E> later = transitions.get(i);
+            if (later.after() != null) {
+                reportShadowedTimeout(state, transitions, i, problems);
+                if (later.event() == null) {
+                    continue;
+                }
+            }
             transitions.subList(0, i).stream()
                     .filter(earlier -> earlier.conditions().isEmpty()
+                            && !(earlier.isInternal() && earlier.after() != null && earlier.event() == null)
                             && Objects.equals(earlier.event(), later.event())
                             && (later.event() != null || earlier.to().equals(later.to())))
                     .findFirst()
                     .ifPresent(earlier -> problems.add("from " + state + ", the transition to " + later.to()
                             + " is never taken, because the transition to " + earlier.to()
                             + " has the same trigger, is declared earlier, and has no conditions."));
+        }
+    }
+
+    /** A timeout is unreachable if an unconditional one leaves the state sooner, or precedes it with the same duration. */
+    private static <S, E> void reportShadowedTimeout(
+            S state, List<Transition<S, E>> transitions, int index, List<String> problems) {
+        Duration duration = Objects.requireNonNull(transitions.get(index).after());
+        for (int i = 0; i < transitions.size(); i++) {
+            Transition<S, E> other = transitions.get(i);
+            int order = other.after() == null || !other.conditions().isEmpty()
+                    ? 1
+                    : other.after().compareTo(duration);
+            if ((order == 0 && i < index) || (order < 0 && !other.isInternal())) {
+                problems.add("from " + state + ", the timeout after " + duration
+                        + " never happens, because the timeout after " + other.after()
+                        + " comes first and has no conditions.");
+                return;
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import io.coordination.state.StoredState.Pending;
 import io.coordination.state.Transition.Recovery;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class SharedState<S, E> {
     private final String machine;
     private final String key;
     private final @Nullable Lease lease;
+    private final @Nullable StateTimeouts<S, E> timeouts;
 
     /**
      * A second row, which marks that actions have begun in the caller's transaction. It is written outside that
@@ -63,7 +65,8 @@ final class SharedState<S, E> {
             StateDefinition<S, E> definition,
             String machine,
             String key,
-            @Nullable Lease lease) {
+            @Nullable Lease lease,
+            @Nullable StateTimeouts<S, E> timeouts) {
         this.shouldReport = shouldReport;
         this.store = store;
         this.definition = definition;
@@ -71,12 +74,13 @@ final class SharedState<S, E> {
         this.machine = machine;
         this.key = Objects.requireNonNull(key, "key");
         this.lease = lease;
+        this.timeouts = timeouts;
         this.lastKnownState = initialStoredState();
         SharedStateStore nonTransactionalStore = store.outsideOfTransactions();
         this.marker = nonTransactionalStore == store || !definition.hasRecoveries()
                 ? null
                 : new SharedState<>(
-                        shouldReport, nonTransactionalStore, definition, machine + MARKER_SUFFIX, key, lease);
+                        shouldReport, nonTransactionalStore, definition, machine + MARKER_SUFFIX, key, lease, null);
     }
 
     String name() {
@@ -264,6 +268,36 @@ final class SharedState<S, E> {
         }
     }
 
+    // ---- timeouts
+
+    StoredState stored() {
+        return lastKnownState;
+    }
+
+    /** Stores the present state with this definition, which sets the timers that it lacks. */
+    WriteOutcome start() {
+        String stamp = StateNames.idForSameState(nextNonce(), lastKnownState.stamp());
+        String entry =
+                StateTimeouts.hasBegun(lastKnownState) ? lastKnownState.transition() : names.id(nextNonce(), state());
+        WriteOutcome outcome = write(new StoredState(
+                lastKnownState.state(),
+                lastKnownState.version(),
+                token(),
+                entry,
+                stamp,
+                definition.digest(),
+                lastKnownState.pending()));
+        rethrowFailure();
+        return outcome;
+    }
+
+    /** Locks the state in the caller's transaction without changing it. Returns false if it has changed since it was read. */
+    boolean lockUnchanged() {
+        WriteOutcome outcome = write(withPending(lastKnownState.pending(), lastKnownState.stamp()));
+        rethrowFailure();
+        return outcome.isWritten();
+    }
+
     // ---- recovery
 
     /**
@@ -324,10 +358,11 @@ final class SharedState<S, E> {
 
     /** Writes the state and determines the outcome, even if the store did not respond. */
     private WriteOutcome write(StoredState next) {
+        Callable<Boolean> replace = () -> store.replace(machine, key, lastKnownState.stamp(), next);
         Exception writeFailure = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
-                if (store.replace(machine, key, lastKnownState.stamp(), next)) {
+                if (timeouts == null ? replace.call() : timeouts.write(key, lastKnownState, next, replace)) {
                     lastKnownState = next;
                     return WriteOutcome.WRITTEN;
                 }

@@ -1,10 +1,16 @@
 package io.coordination.state;
 
+import io.coordination.Internal;
 import io.coordination.lock.Lease;
+import io.coordination.state.internal.StateTimeout;
+import io.coordination.state.internal.StateTimers;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,15 +30,33 @@ import org.jspecify.annotations.Nullable;
 public final class SharedStates {
 
     private static final int MAX_REPORTED_DEFINITIONS = 100;
+    private static final int MAX_START_ATTEMPTS = 3;
 
     private final StateManagers managers;
     private final SharedStateStore store;
+    private final StateTimers.Factory timers;
+    private final Map<String, StateTimeouts<?, ?>> timeoutsByName = new ConcurrentHashMap<>();
+    private final ReentrantLock registrationLock = new ReentrantLock();
 
     /** The definitions of other instances that have already been reported. */
     private final Set<String> reportedDefinitions = ConcurrentHashMap.newKeySet();
 
     public SharedStates(StateManagers managers, SharedStateStore store) {
+        this(managers, store, (name, definition, handler) -> {
+            throw new IllegalStateException("The timeouts of \"" + name
+                    + "\" need the bean SharedStates of the starter. Use that instead of your own.");
+        });
+    }
+
+    /**
+     * Creates shared states that support timeouts.
+     *
+     * @hidden
+     */
+    @Internal
+    public SharedStates(StateManagers managers, SharedStateStore store, StateTimers.Factory timers) {
         this.managers = managers;
+        this.timers = timers;
         this.store = store;
     }
 
@@ -40,7 +64,8 @@ public final class SharedStates {
      * Returns the manager for the entity with the given key, which identifies it on all instances. The entity is in its
      * initial state if nothing is stored.
      *
-     * @throws SharedStateException if the store does not respond or contains a state that is not in the definition
+     * @throws SharedStateException if the store does not respond or contains a state that is not in the definition, or
+     *     if the entity is in an initial state with a timeout and has not been {@linkplain #start started}
      * @throws InvalidDefinitionException if other instances could not distinguish the definition's states
      */
     public <S, E> AtomicStateManager<S, E> of(StateDefinition<S, E> definition, String key) {
@@ -55,15 +80,116 @@ public final class SharedStates {
         return createMachine(definition, key, Objects.requireNonNull(lease, "lease"));
     }
 
+    /**
+     * Like {@link #of(StateDefinition, String)}, but first starts the {@linkplain TransitionBuilder#after timeouts} of
+     * the entity's state, unless they have been started. That is necessary for an initial state, and for a state that
+     * was entered before the definition had its timeouts.
+     */
+    public <S, E> AtomicStateManager<S, E> start(StateDefinition<S, E> definition, String key) {
+        SharedState<S, E> shared = createState(definition, key, null);
+        for (int attempt = 1; ; attempt++) {
+            StateMachine<S, E> machine = load(definition, shared);
+            boolean isStarted = StateTimeouts.hasBegun(shared.stored())
+                    && shared.stored().definition().equals(definition.digest());
+            WriteOutcome outcome =
+                    isStarted || definition.timeoutsIn(machine.state()).isEmpty()
+                            ? WriteOutcome.WRITTEN
+                            : shared.start();
+            if (outcome.isWritten()) {
+                return machine;
+            }
+            if (outcome.cause() != null) {
+                throw new SharedStateException(
+                        shared.name() + " may not have been started. Start it again.", outcome.cause());
+            }
+            if (attempt == MAX_START_ATTEMPTS) {
+                throw new SharedStateException(shared.name()
+                        + " cannot be started, because another transaction has changed it. Repeat this transaction.");
+            }
+        }
+    }
+
     private <S, E> AtomicStateManager<S, E> createMachine(
             StateDefinition<S, E> definition, String key, @Nullable Lease lease) {
+        SharedState<S, E> shared = createState(definition, key, lease);
+        StateMachine<S, E> machine = load(definition, shared);
+        if (definition.hasTimeouts()
+                && !StateTimeouts.hasBegun(shared.stored())
+                && !definition.timeoutsIn(machine.state()).isEmpty()) {
+            throw new SharedStateException(
+                    shared.name()
+                            + " has not been started, so the timeout of its initial state would never happen. Call SharedStates.start when you create it.");
+        }
+        return machine;
+    }
+
+    private <S, E> SharedState<S, E> createState(StateDefinition<S, E> definition, String key, @Nullable Lease lease) {
         List<String> problems = definition.stateNames().problems();
         if (!problems.isEmpty()) {
             throw new InvalidDefinitionException(definition.name(), problems);
         }
-        SharedState<S, E> shared =
-                new SharedState<>(this::shouldReport, store, definition, definition.name(), key, lease);
+        registerTimeouts(definition);
+        return new SharedState<>(
+                this::shouldReport, store, definition, definition.name(), key, lease, timeoutsOf(definition));
+    }
+
+    private <S, E> StateMachine<S, E> load(StateDefinition<S, E> definition, SharedState<S, E> shared) {
         return new StateMachine<>(shared.name(), definition, managers.settings, shared.load(), shared);
+    }
+
+    /**
+     * Lets this instance run the timeouts of a definition, if it has any. Idempotent.
+     *
+     * @hidden
+     */
+    @Internal
+    public <S, E> void registerTimeouts(StateDefinition<S, E> definition) {
+        if (!definition.hasTimeouts() || timeoutsOf(definition) != null) {
+            return;
+        }
+        registrationLock.lock();
+        try {
+            if (timeoutsOf(definition) == null) {
+                StateTimers created =
+                        timers.create(definition.name(), definition, timeout -> onTimeout(definition, timeout));
+                timeoutsByName.put(definition.name(), new StateTimeouts<>(definition, created));
+            }
+        } finally {
+            registrationLock.unlock();
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the definition is the same
+    private <S, E> @Nullable StateTimeouts<S, E> timeoutsOf(StateDefinition<S, E> definition) {
+        StateTimeouts<?, ?> timeouts = timeoutsByName.get(definition.name());
+        if (timeouts != null && !timeouts.definition().equals(definition)) {
+            throw new InvalidDefinitionException(
+                    definition.name(),
+                    List.of("a bean with timeouts has the same name. Use that bean, or choose another name."));
+        }
+        return (StateTimeouts<S, E>) timeouts;
+    }
+
+    /** Runs in the transaction of a listener, which is rolled back and repeated after an exception. */
+    private <S, E> void onTimeout(StateDefinition<S, E> definition, StateTimeout timeout) throws InterruptedException {
+        StateTimeouts<S, E> timeouts = Objects.requireNonNull(timeoutsOf(definition));
+        SharedState<S, E> shared = createState(definition, timeout.key(), null);
+        StateMachine<S, E> machine = load(definition, shared);
+        if (machine.version() > timeout.version()) {
+            return;
+        }
+        for (Duration duration : timeouts.dueDurations(timeout, shared.stored())) {
+            TransitionResult<S> result = machine.timeOut(duration);
+            if (result.status() != TransitionStatus.GUARD_REJECTED
+                    && result.orThrow().status() == TransitionStatus.COMMITTED) {
+                return;
+            }
+        }
+        // An internal transition writes no state, but its actions must not be committed if the state was left meanwhile
+        if (!shared.lockUnchanged()) {
+            throw new SharedStateException(shared.name() + " has changed during its timeout, which is rolled back.");
+        }
+        timeouts.onStayed(timeout, shared.stored());
     }
 
     /** Whether the use of this definition by another instance has not been reported yet. */

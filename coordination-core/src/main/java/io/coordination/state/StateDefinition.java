@@ -1,11 +1,13 @@
 package io.coordination.state;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +39,15 @@ public final class StateDefinition<S, E> {
 
     private final StateNames<S> stateNames;
     private final String digest;
+    private final boolean hasTimeouts;
 
     StateDefinition(String name, S initial, Set<S> ends, Map<S, List<Transition<S, E>>> transitions) {
         this.name = name;
         this.initial = initial;
         this.ends = ends;
         this.transitions = transitions;
+        this.hasTimeouts =
+                transitions.values().stream().flatMap(List::stream).anyMatch(candidate -> candidate.after() != null);
         this.stateNames = new StateNames<>(states());
         this.digest = StateNames.toNameBasedUuid(toMermaid(value -> String.valueOf(StateNames.nameOf(value))));
     }
@@ -77,6 +82,20 @@ public final class StateDefinition<S, E> {
         return ends;
     }
 
+    /** {@return whether any transition happens {@linkplain TransitionBuilder#after after a duration}} */
+    public boolean hasTimeouts() {
+        return hasTimeouts;
+    }
+
+    /** Returns the different durations of the state's timeouts, in ascending order. */
+    List<Duration> timeoutsIn(S state) {
+        return transitionsFrom(state).stream()
+                .flatMap(candidate -> Stream.ofNullable(candidate.after()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     boolean hasRecoveries() {
         return transitions.values().stream().flatMap(List::stream).anyMatch(candidate -> candidate.recovery() != null);
     }
@@ -106,8 +125,9 @@ public final class StateDefinition<S, E> {
         String conditions =
                 transition.conditions().stream().map(Transition.Condition::name).collect(Collectors.joining(" and "));
         @Nullable E event = transition.event();
-        String label =
-                (event == null ? "" : formatter.apply(event)) + (conditions.isEmpty() ? "" : " [" + conditions + "]");
+        String label = (event == null ? "" : formatter.apply(event))
+                + (transition.after() == null ? "" : (event == null ? "after " : " or after ") + transition.after())
+                + (conditions.isEmpty() ? "" : " [" + conditions + "]");
         return label.isBlank() ? "" : " : " + sanitize(label.strip());
     }
 

@@ -1,5 +1,7 @@
 package io.coordination.state;
 
+import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -151,6 +153,11 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         return runAsync(null, state);
     }
 
+    /** Runs the transition of a timeout, only from the present version of the state. */
+    TransitionResult<S> timeOut(Duration after) throws InterruptedException {
+        return run(new TransitionRequest<>(after));
+    }
+
     private CompletableFuture<TransitionResult<S>> runAsync(@Nullable E event, @Nullable S state) {
         CompletableFuture<TransitionResult<S>> result = new CompletableFuture<>();
         TransitionRequest<S, E> request = new TransitionRequest<>(event, state, result);
@@ -262,7 +269,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         do {
             from = current;
             result = tryTransition(from, request);
-        } while (++attempts < MAX_ATTEMPTS && shouldRetry(request, result));
+        } while (++attempts < MAX_ATTEMPTS && request.after == null && shouldRetry(request, result));
         if (!result.isDone()) {
             rejectDeferred(before);
         }

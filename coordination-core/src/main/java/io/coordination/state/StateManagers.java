@@ -57,13 +57,17 @@ public final class StateManagers implements AutoCloseable {
      * Returns a manager for an entity in a stored state that has changed {@code version} times. The caller must ensure
      * that the stored state is up to date and is changed only through this manager.
      *
-     * @throws IllegalArgumentException if the definition has no such state
+     * @throws IllegalArgumentException if the definition has no such state, or has timeouts
      */
     public <S, E> AtomicStateManager<S, E> resume(
             StateDefinition<S, E> definition, String name, S state, long version) {
         if (!definition.states().contains(state) || version < 0) {
             throw new IllegalArgumentException("\"" + name + "\" cannot be " + state + ", version " + version
                     + ": its definition has the states " + definition.states() + ".");
+        }
+        if (definition.hasTimeouts()) {
+            throw new IllegalArgumentException("The definition of \"" + name
+                    + "\" has timeouts, which a machine in memory does not run. Use SharedStates instead.");
         }
         return new StateMachine<>(name, definition, settings, new VersionedState<>(state, version), null);
     }

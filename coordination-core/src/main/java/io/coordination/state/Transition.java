@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A transition from one state to another, or to the same state.
  *
  * @param event the triggering event; null if the transition is triggered only by requesting its target state
+ * @param after the time in the source state that triggers the transition; null if there is none
  * @param timeout the total timeout for all actions; null for no limit
  * @param isRepeatable whether the actions may run again after a conflict with another instance
  * @param recovery undoes the actions of an instance that has died; null if there is no recovery
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 record Transition<S, E>(
         S to,
         @Nullable E event,
+        @Nullable Duration after,
         List<Condition<S, E>> conditions,
         List<Action<S, E>> actions,
         @Nullable Duration timeout,

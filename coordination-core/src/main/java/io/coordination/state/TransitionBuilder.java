@@ -3,6 +3,7 @@ package io.coordination.state;
 import io.coordination.state.Transition.Action;
 import io.coordination.state.Transition.Condition;
 import io.coordination.state.Transition.Recovery;
+import io.coordination.timer.internal.DueTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransitionBuilder<S, E> {
 
     private @Nullable E event;
+    private @Nullable Duration delay;
     private final List<Condition<S, E>> conditions = new ArrayList<>();
     private final List<Action<S, E>> actions = new ArrayList<>();
     private @Nullable Duration timeout;
@@ -44,6 +46,23 @@ public final class TransitionBuilder<S, E> {
      */
     public TransitionBuilder<S, E> on(E value) {
         event = Objects.requireNonNull(value, "event");
+        return this;
+    }
+
+    /**
+     * For a {@linkplain SharedStates shared} state, triggers this transition once the entity has stayed in the source
+     * state for this long. Its conditions are evaluated once, at that time. The definition must be a bean.
+     *
+     * @param duration longer than zero, and at most 100 years
+     */
+    public TransitionBuilder<S, E> after(Duration duration) {
+        if (Objects.requireNonNull(duration, "duration").isNegative()
+                || duration.isZero()
+                || duration.compareTo(DueTime.MAX_DELAY) > 0) {
+            throw new IllegalArgumentException(
+                    "The timeout of a state must be longer than zero and at most 100 years, but was " + duration + ".");
+        }
+        delay = duration;
         return this;
     }
 
@@ -112,6 +131,7 @@ public final class TransitionBuilder<S, E> {
         return new Transition<>(
                 to,
                 event,
+                delay,
                 List.copyOf(conditions),
                 List.copyOf(actions),
                 timeout,

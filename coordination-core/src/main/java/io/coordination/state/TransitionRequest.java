@@ -8,11 +8,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A request for a transition, identified by an event or by its target state. */
+/** A request for a transition, identified by an event, by its target state, or by the duration of a timeout. */
 final class TransitionRequest<S, E> {
 
     final @Nullable E event;
     final @Nullable S target;
+    final @Nullable Duration after;
 
     /** Null if the caller waits for the result on its own thread. */
     private final @Nullable CompletableFuture<TransitionResult<S>> result;
@@ -36,7 +37,15 @@ final class TransitionRequest<S, E> {
         }
         this.event = event;
         this.target = target;
+        this.after = null;
         this.result = result;
+    }
+
+    TransitionRequest(Duration after) {
+        this.event = null;
+        this.target = null;
+        this.after = after;
+        this.result = null;
     }
 
     void recordFirstCall(TimeSource time) {
@@ -76,6 +85,9 @@ final class TransitionRequest<S, E> {
     }
 
     boolean matches(Transition<S, E> transition) {
+        if (after != null) {
+            return after.equals(transition.after());
+        }
         return event != null
                 ? event.equals(transition.event())
                 : !transition.isInternal() && transition.to().equals(target);
@@ -110,6 +122,9 @@ final class TransitionRequest<S, E> {
 
     @Override
     public String toString() {
+        if (after != null) {
+            return "timeout after " + after;
+        }
         return event != null ? "event " + event : "state " + target;
     }
 }

@@ -14,8 +14,10 @@ import io.coordination.jdbc.internal.topic.JdbcCursors;
 import io.coordination.jdbc.internal.topic.JdbcDeadLetters;
 import io.coordination.jdbc.internal.topic.JdbcDeliveries;
 import io.coordination.jdbc.internal.topic.JdbcListenerTypes;
+import io.coordination.jdbc.internal.topic.JdbcTimerStore;
 import io.coordination.jdbc.internal.topic.JdbcTopicLog;
 import io.coordination.jdbc.internal.topic.OutboxWriter;
+import io.coordination.timer.internal.TimerStore;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -116,6 +118,15 @@ public final class JdbcDurableStore implements AutoCloseable {
     /** {@return the store interfaces backed by these tables} */
     public DurableStore store() {
         return store;
+    }
+
+    /**
+     * {@return a store for timers beside these tables}
+     *
+     * @param createTable creates the table of timers if the application allows that
+     */
+    public TimerStore timers(Runnable createTable) {
+        return new JdbcTimerStore(tables, outbox, connections, createTable);
     }
 
     public OwnConnections connections() {

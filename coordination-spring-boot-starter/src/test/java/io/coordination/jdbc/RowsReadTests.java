@@ -28,6 +28,9 @@ import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.state.StoredState;
+import io.coordination.timer.internal.DueTime;
+import io.coordination.timer.internal.TimerName;
+import io.coordination.timer.internal.TimerStore;
 import io.coordination.work.internal.Headers;
 import java.sql.Connection;
 import java.time.Duration;
@@ -167,6 +170,35 @@ class RowsReadTests {
             late.commit();
 
             assertThat(topic.store.log().assignPositions(TOPIC, 9)).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
+    void timersBesideDueAndPendingOnes(RealDatabase kind) throws Exception {
+        try (MeasuredDatabase database = new MeasuredDatabase(
+                kind, OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT, "io/coordination/jdbc/timer.sql")) {
+            Stream.of("", "_log", "_dead_letter")
+                    .forEach(suffix -> new JdbcTemplate(database.pool)
+                            .execute("alter table " + OUTBOX.name() + suffix + " add headers text"));
+            Topic topic = new Topic(database);
+            TimerStore timers = topic.tables.timers(() -> {});
+            TimerName name = new TimerName(TOPIC, "1");
+            Round round = number -> {
+                timers.set(name, new DueTime.After(1), Body.of(new byte[1]), Headers.NONE);
+                timers.set(name, new DueTime.At(0), Body.of(new byte[1]), Headers.NONE);
+                assertThat(timers.makeDue(timers.find(List.of(name)).get(0).handle()))
+                        .isTrue();
+                assertThat(timers.list(9)).isNotEmpty();
+                assertThat(timers.fire(WEB, timers.readDueTimes(0).first(), any -> false))
+                        .isNotEmpty();
+                assertThat(timers.cancel(name)).isFalse();
+            };
+            String values = "id, '" + DurableTables.scopeOf(OUTBOX, "")
+                    + "', n + mod(n, 2) * 9000000000000000, id, 'sales', id, '', '', ''";
+
+            assertReadsFewRows(
+                    database, round, () -> database.fill(OUTBOX.name() + "_timer", TEN_THOUSANDS, values), topic);
         }
     }
 

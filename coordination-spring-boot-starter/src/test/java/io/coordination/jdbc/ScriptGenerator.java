@@ -22,9 +22,14 @@ public record ScriptGenerator(List<TableChange> changes) {
 
     /** The scripts that each release added. */
     static final Map<String, List<String>> FEATURE_SCRIPTS = Map.of(
-            "0.1", List.of("lock.sql", "schema.sql", "inbox.sql", "state.sql"),
-            "0.2", List.of("outbox.sql", "mailbox.sql"),
-            "0.3", List.of("durable.sql", "operation.sql", "job.sql"));
+            "0.1",
+            List.of("lock.sql", "schema.sql", "inbox.sql", "state.sql"),
+            "0.2",
+            List.of("outbox.sql", "mailbox.sql"),
+            "0.3",
+            List.of("durable.sql", "operation.sql", "job.sql"),
+            "0.4",
+            List.of("timer.sql"));
 
     private static final List<String> DATABASES = List.of("postgresql", "mysql", "mariadb", "h2");
 
@@ -44,9 +49,10 @@ public record ScriptGenerator(List<TableChange> changes) {
         Map<String, String> files = new LinkedHashMap<>();
         for (String database : DATABASES) {
             for (String release : releases()) {
-                String header = FEATURE_SCRIPTS.containsKey(release)
-                        ? "-- Creates the tables that release %s of Coordination added, unless they exist.\n"
-                        : "-- Updates the tables of Coordination for release %s.\n";
+                String header =
+                        changes.stream().noneMatch(change -> change.release().equals(release))
+                                ? "-- Creates the tables that release %s of Coordination added, unless they exist.\n"
+                                : "-- Updates the tables of Coordination for release %s.\n";
                 files.put(
                         "releases/" + database + "/" + release + ".sql",
                         header.formatted(release) + statements(release, database));

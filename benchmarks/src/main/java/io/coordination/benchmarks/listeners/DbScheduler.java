@@ -6,6 +6,7 @@ import com.github.kagkarlsson.scheduler.task.Task;
 import com.github.kagkarlsson.scheduler.task.TaskInstance;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import java.sql.Connection;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
@@ -52,6 +53,16 @@ public final class DbScheduler<T> {
             int threads,
             Class<T> type,
             Consumer<T> handler) {
+        this(dataSource, transactionTemplate, threads, SchedulerBuilder.DEFAULT_POLLING_INTERVAL, type, handler);
+    }
+
+    public DbScheduler(
+            DataSource dataSource,
+            TransactionTemplate transactionTemplate,
+            int threads,
+            Duration pollingInterval,
+            Class<T> type,
+            Consumer<T> handler) {
         jdbc = new JdbcTemplate(dataSource);
         boolean isMariaDb = "MariaDB"
                 .equals(jdbc.execute(
@@ -64,7 +75,8 @@ public final class DbScheduler<T> {
                             handler.accept(instance.getData());
                             execution.remove();
                         }));
-        SchedulerBuilder builder = Scheduler.create(dataSource, task).threads(threads);
+        SchedulerBuilder builder =
+                Scheduler.create(dataSource, task).threads(threads).pollingInterval(pollingInterval);
         // On MariaDB, db-scheduler refuses its faster strategy
         scheduler = (isMariaDb
                         ? builder.pollUsingFetchAndLockOnExecute(1.0, 4.0)
@@ -76,9 +88,17 @@ public final class DbScheduler<T> {
 
     /** Stores a task that is due immediately. Call {@link #triggerPoll} after the transaction has committed. */
     public void schedule(long id, T data) {
+        schedule(id, data, Instant.now());
+    }
+
+    public void schedule(long id, T data, Instant time) {
         // Unlike scheduleIfNotExists, a batch does not read before it inserts
         List<TaskInstance<?>> batch = List.of(task.instance(Long.toString(id), data));
-        scheduler.scheduleBatch(batch, Instant.now());
+        scheduler.scheduleBatch(batch, time);
+    }
+
+    public void scheduleIfNotExists(long id, T data, Instant time) {
+        scheduler.scheduleIfNotExists(task.instance(Long.toString(id), data), time);
     }
 
     public void triggerPoll() {

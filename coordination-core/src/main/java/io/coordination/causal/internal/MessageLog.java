@@ -28,6 +28,9 @@ public interface MessageLog {
      */
     boolean admit(ProcessId newcomer);
 
+    /** Receives the publisher of the synchronizer that uses this log. */
+    default void attach(DelayedPublisher publisher) {}
+
     /** Writes a message to the log, in the calling thread's transaction. */
     Entry append(ProcessId owner, String topic, Body payload, Headers headers);
 

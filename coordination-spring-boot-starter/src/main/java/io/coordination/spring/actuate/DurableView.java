@@ -4,6 +4,7 @@ import io.coordination.durable.DurableListeners;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.spring.actuate.DurableReport.ListenerRow;
 import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
+import io.coordination.spring.actuate.internal.SharedQuery;
 import io.coordination.time.TimeSource;
 import java.util.Comparator;
 import java.util.List;

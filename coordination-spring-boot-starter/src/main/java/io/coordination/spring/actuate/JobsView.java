@@ -3,6 +3,7 @@ package io.coordination.spring.actuate;
 import io.coordination.job.JobStatus;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.spring.actuate.JobsReport.JobRow;
+import io.coordination.spring.actuate.internal.SharedQuery;
 import io.coordination.time.TimeSource;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.coordination.spring.actuate;
 import io.coordination.journal.DurableOperations;
 import io.coordination.journal.JournalStatus;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
+import io.coordination.spring.actuate.internal.SharedQuery;
 import io.coordination.time.TimeSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

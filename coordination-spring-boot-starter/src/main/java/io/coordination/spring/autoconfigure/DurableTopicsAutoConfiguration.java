@@ -10,6 +10,7 @@ import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcOutbox;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.autoconfigure.internal.instance.Links;
@@ -22,6 +23,7 @@ import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.spring.internal.stored.StoredTopics;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -90,6 +92,7 @@ public final class DurableTopicsAutoConfiguration {
             JdbcOutbox outbox,
             JdbcDurableStore tables,
             @Qualifier("coordinationDurableTablesInitializer") ObjectProvider<TableInitializerBean> initializer,
+            DataSources databases,
             CoordinationProperties properties,
             PayloadCodec codec,
             Messaging messaging,
@@ -101,13 +104,14 @@ public final class DurableTopicsAutoConfiguration {
             ObjectProvider<DeadLetters> deadLetters,
             Environment environment) {
         MessageProperties messages = properties.messages();
-        TableInitializerBean initializerBean = initializer.getIfAvailable();
+        initializer.ifAvailable(Objects::requireNonNull);
+
         AtomicReference<@Nullable String> headersProblem = new AtomicReference<>();
         DurableContext context = new DurableContext(
                 instance.id(),
                 codec,
                 tables.store(),
-                () -> checkTables(tables, initializerBean, headersProblem::set),
+                () -> checkTables(tables, databases, headersProblem::set),
                 new Observers<>(observers.orderedStream().toList()),
                 CoordinationMessagesAutoConfiguration.lazyDeadLetters(deadLetters),
                 CommonConfiguration.createVirtualThreadExecutor("coordination-messages-", environment)
@@ -167,12 +171,8 @@ public final class DurableTopicsAutoConfiguration {
     }
 
     private static Optional<String> checkTables(
-            JdbcDurableStore durableStore,
-            @Nullable TableInitializerBean initializerBean,
-            Consumer<String> onHeadersProblem) {
-        if (initializerBean != null) {
-            initializerBean.requireCreated();
-        }
+            JdbcDurableStore durableStore, DataSources databases, Consumer<String> onHeadersProblem) {
+        databases.initializer(databases.forApplication()).requireCreated(databases.tables(Feature.TOPICS));
 
         Optional<String> problem = durableStore.findProblem();
         problem.ifPresent(reason -> log.warn(

@@ -14,6 +14,7 @@ import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.spring.internal.stored.OnceListenerTopics;
+import io.coordination.state.StateDefinition;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -23,6 +24,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
@@ -102,6 +104,10 @@ public final class JdbcOutboxAutoConfiguration {
 
         @Conditional(OnOwnDurableTopicCondition.class)
         static final class HasOwnTopic {}
+
+        /** Whether a definition has timeouts is known only when its bean has been created. */
+        @ConditionalOnBean(StateDefinition.class)
+        static final class MayHaveStateTimeouts {}
     }
 
     /** Matches if a property or a listener of this instance makes a topic durable. */

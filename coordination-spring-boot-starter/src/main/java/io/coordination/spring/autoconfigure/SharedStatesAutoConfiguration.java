@@ -7,6 +7,7 @@ import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
 import io.coordination.spring.autoconfigure.internal.store.StateDataSources;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
+import io.coordination.spring.autoconfigure.internal.timer.StateTimersFactory;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateManagers;
@@ -14,6 +15,7 @@ import io.coordination.store.StoreProvider;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -66,11 +68,14 @@ public final class SharedStatesAutoConfiguration {
     @ConditionalOnMissingBean
     @Nullable
     SharedStates coordinationSharedStates(
-            StateManagers managers, ObjectProvider<StoreProvider> providers, ObjectProvider<SharedStateStore> stores) {
+            StateManagers managers,
+            ObjectProvider<StoreProvider> providers,
+            ObjectProvider<SharedStateStore> stores,
+            ListableBeanFactory beans) {
         SharedStateStore store = Optional.ofNullable(providers.getIfAvailable())
                 .flatMap(StoreProvider::states)
                 .orElseGet(stores::getIfAvailable);
-        return store == null ? null : new SharedStates(managers, store);
+        return store == null ? null : new SharedStates(managers, store, new StateTimersFactory(beans, store));
     }
 
     static final class OnStateStoreCondition extends AnyNestedCondition {

@@ -17,6 +17,7 @@ import io.coordination.spring.internal.UsedBeans;
 import io.coordination.spring.internal.cache.CoordinatedCaches;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.state.AtomicStateManager;
+import io.coordination.timer.internal.TimerService;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.Consumer;
@@ -74,6 +75,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
         whenUsed(DurableOperations.class, bean -> JournalMeters.bind(bean, registry));
         whenUsed(ScheduledJobs.class, bean -> JobMeters.bind(bean, registry));
 
+        whenUsed(TimerService.class, bean -> TimerMeters.bind(bean, registry));
         whenUsed(StateMeters.class, states -> states.bindTo(registry));
         beans.getBeanProvider(AtomicStateManager.class)
                 .forEach(manager -> beans.getBean(StateMeters.class).show(manager, registry));

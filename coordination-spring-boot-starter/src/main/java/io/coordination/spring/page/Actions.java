@@ -33,7 +33,7 @@ import org.springframework.context.ApplicationContext;
  *
  * @param token a secret known only to users who can read the page, so that another site cannot forge a request; null if
  *     actions are disabled
- * @param durable null if there is no durable topic, like {@code listenerPauses}
+ * @param durable null if there is no durable topic, like {@code listenerPauses} and {@code timers}
  * @param stuck null if the application has excluded durable operations
  * @param jobs null if the application has excluded jobs, like {@code jobPauses}
  */
@@ -47,7 +47,8 @@ record Actions(
         @Nullable StuckOperationsEndpoint stuck,
         @Nullable RunJobEndpoint jobs,
         @Nullable PauseActions jobPauses,
-        @Nullable PauseActions listenerPauses) {
+        @Nullable PauseActions listenerPauses,
+        @Nullable TimerSection timers) {
     static final String HOW_TO_ENABLE =
             "Set coordination.page.actions=true. Access to the endpoint coordinationpage must be"
                     + " unrestricted: check management.endpoint.coordinationpage.access and management.endpoints.access.";
@@ -95,6 +96,8 @@ record Actions(
             case Action.PAUSE_LISTENER -> outcomeOf(listenerPauses, pauses -> pauses.pause(action.target(), operator));
             case Action.RESUME_LISTENER ->
                 outcomeOf(listenerPauses, pauses -> pauses.resume(action.target(), operator));
+            case Action.FIRE_TIMER -> timers == null ? UNKNOWN_ACTION : timers.fire(action.target());
+            case Action.CANCEL_TIMER -> timers == null ? UNKNOWN_ACTION : timers.cancel(action.target());
             default -> durable == null ? UNKNOWN_ACTION : runDurable(action, durable, operator);
         };
     }

@@ -24,6 +24,7 @@ import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.page.Request.Response;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.time.TimeSource;
+import io.coordination.timer.internal.TimerService;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -68,6 +69,7 @@ public final class CoordinationPageEndpoint {
     private final @Nullable String token;
     private final @Nullable DurableView durable;
     private final @Nullable JournalView journal;
+    private final @Nullable TimerSection timers;
 
     /** Creates the endpoint and starts responding to other instances, to the extent that its access level permits. */
     public CoordinationPageEndpoint(
@@ -108,6 +110,10 @@ public final class CoordinationPageEndpoint {
         StuckOperationsEndpoint stuck =
                 operations == null ? null : new StuckOperationsEndpoint(operations, beans, settings.hideData());
         ScheduledJobs jobs = beans.getBeanProvider(ScheduledJobs.class).getIfUnique();
+        TimerService timerService = beans.getBeanProvider(TimerService.class).getIfUnique();
+        timers = timerService == null
+                ? null
+                : new TimerSection(timerService, node, token, settings, beans.getBean(TimeSource.class));
         instances = new InstanceRequests(
                 access == Access.NONE ? null : channel,
                 JsonLibrary.of(beans.getClassLoader()).internalCodec(),
@@ -123,7 +129,8 @@ public final class CoordinationPageEndpoint {
                         stuck,
                         jobs == null ? null : new RunJobEndpoint(jobs, beans),
                         jobs == null ? null : PauseActions.of(jobs, beans, settings.hideData()),
-                        listeners == null ? null : PauseActions.of(listeners, beans, settings.hideData())));
+                        listeners == null ? null : PauseActions.of(listeners, beans, settings.hideData()),
+                        timers));
         if (channel != null) {
             channel.watch(timeline::onMemberChange);
         }
@@ -147,13 +154,20 @@ public final class CoordinationPageEndpoint {
     }
 
     /** {@return the {@linkplain #overview(String) overview}, including the history of the named job} */
+    public Object overview(@Nullable String search, @Nullable String job) {
+        return overview(search, job, null);
+    }
+
+    /** {@return the {@linkplain #overview(String, String) overview}, with only the timers that have the given id} */
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
     public Object overview(
             @org.springframework.lang.Nullable @Nullable String search,
-            @org.springframework.lang.Nullable @Nullable String job) {
+            @org.springframework.lang.Nullable @Nullable String job,
+            @org.springframework.lang.Nullable @Nullable String timer) {
         String searchText = checkLength(Objects.toString(search, ""));
         String jobWithHistory = checkLength(Objects.toString(job, ""));
+        String timerId = checkLength(Objects.toString(timer, ""));
         DurableSection listeners = durableSection();
         List<String> nodes = instances.nodes();
         Map<String, Snapshot> snapshots = snapshots(nodes, Request.forSnapshot(searchText, Set.of()));
@@ -166,7 +180,16 @@ public final class CoordinationPageEndpoint {
         JournalReport report = journal == null ? null : journal.report();
         JournalSection operations = report == null ? null : new JournalSection(report, node, token);
         JobSection jobs = new JobSection(JobGroup.query(instances, snapshots.values(), node, jobWithHistory));
-        return Overview.of(node, nodes, snapshots, graph, listeners, operations, jobs, settings);
+        return Overview.of(
+                node,
+                nodes,
+                snapshots,
+                graph,
+                listeners,
+                operations,
+                jobs,
+                timers == null ? TimerSection.Report.NONE : timers.report(timerId),
+                settings);
     }
 
     /** Also passes the backlogs to the sampler, so that the chart matches the table. */

@@ -30,6 +30,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param events the same events, with duplicates merged
  * @param durableOperations absent if the instance that serves the page has no durable operations
  * @param scheduledJobs absent if no instance has a job
+ * @param timers absent if the application uses no timers
  */
 record Overview(
         String askedAt,
@@ -49,7 +50,8 @@ record Overview(
         List<DurableSection.Listener> durableListeners,
         List<DurableSection.DeadLetterEntry> storedDeadLetters,
         @JsonInclude(JsonInclude.Include.NON_NULL) JournalSection.@Nullable Rows durableOperations,
-        @JsonInclude(JsonInclude.Include.NON_NULL) JobSection.@Nullable Rows scheduledJobs)
+        @JsonInclude(JsonInclude.Include.NON_NULL) JobSection.@Nullable Rows scheduledJobs,
+        @JsonInclude(JsonInclude.Include.NON_NULL) TimerSection.@Nullable Rows timers)
         implements OperationResponseBody {
     private static final int MAX_ROWS = 50;
 
@@ -76,6 +78,7 @@ record Overview(
             DurableSection durable,
             @Nullable JournalSection journal,
             JobSection jobs,
+            TimerSection.Report timers,
             PageSettings settings) {
         Collection<Snapshot> allSnapshots = snapshots.values();
         Set<String> knownNodes = new TreeSet<>(nodes);
@@ -95,6 +98,7 @@ record Overview(
                                 graph.problems().stream(),
                                 Stream.ofNullable(journal).flatMap(JournalSection::problems),
                                 durable.problems(),
+                                timers.problems().stream(),
                                 flatten(allSnapshots, Snapshot::problems)
                                         .filter(problem -> reportedIds.add(problem.id())),
                                 jobs.problems())
@@ -129,7 +133,8 @@ record Overview(
                 durable.listeners().limit(MAX_ROWS).toList(),
                 durable.letters().limit(MAX_ROWS).toList(),
                 journal == null ? null : journal.rows(),
-                jobs.rows());
+                jobs.rows(),
+                timers.rows());
     }
 
     private static List<Snapshot.Permits> permits(Collection<Snapshot> allSnapshots, PageSettings settings) {

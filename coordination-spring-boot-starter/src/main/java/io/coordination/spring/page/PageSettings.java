@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of the page that shows all instances.
  *
  * @param actions Whether the page may release locks, make a leader step down, retry rollbacks, resolve stuck
- *     operations, redeliver or discard dead letters, retire listeners, run jobs, and pause or resume jobs and listeners
- *     on this instance.
+ *     operations, redeliver or discard dead letters, retire listeners, run jobs, fire or cancel timers, and pause or
+ *     resume jobs and listeners on this instance.
  * @param hideData Whether the page hides keys, payloads and exception messages.
  * @param slow Hold or wait time after which a lock with waiters is reported as a problem.
  */

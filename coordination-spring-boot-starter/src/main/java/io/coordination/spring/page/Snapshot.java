@@ -224,6 +224,8 @@ record Snapshot(
         static final String RESUME_JOB = "resume-job";
         static final String PAUSE_LISTENER = "pause-listener";
         static final String RESUME_LISTENER = "resume-listener";
+        static final String FIRE_TIMER = "fire-timer";
+        static final String CANCEL_TIMER = "cancel-timer";
 
         /** Separates the dead letter id or the topic from the listener in a target. */
         static final String SEPARATOR = "\n";

@@ -178,6 +178,19 @@ create table if not exists coordination_job (
     application varchar(255)
 );
 
+create table if not exists coordination_outbox_timer (
+    id varchar(32) not null primary key,
+    scope_id varchar(32) not null,
+    due_at bigint not null,
+    stamp varchar(32) not null,
+    topic varchar(128) not null,
+    timer_id varchar(255) not null,
+    tenant varchar(256) not null,
+    headers text not null,
+    payload text not null,
+    unique (scope_id, due_at, stamp)
+);
+
 -- Changes coordination_fence, unless that has been done.
 -- The constraint refuses inserts and updates meanwhile, because H2 would lose them.
 -- The query then waits for the statements that began before the constraint existed.

@@ -20,6 +20,8 @@ const DATABASE_ACTIONS = {
   'resume-job': ['Resume', 'The job runs again from its next tick. The ticks of the pause are not caught up.'],
   'pause-listener': ['Pause', 'No call begins on any instance until the listener is resumed. Its messages wait.'],
   'resume-listener': ['Resume', 'The listener continues with its backlog.'],
+  'fire-timer': ['Fire now', 'Its message is published ahead of its time, and the application can no longer cancel it.'],
+  'cancel-timer': ['Cancel timer', 'Its message is never published, and a later cancel by the application returns false. This cannot be undone.'],
   'retry-rollback': ['Retry now', 'An instance runs the rollback now. Do not retry it if the work was undone by hand.'],
   resolve: ['Mark as resolved', 'The rollback will not run, so undo the work by hand. The id and the locks of the operation become free. This cannot be undone.'],
 };

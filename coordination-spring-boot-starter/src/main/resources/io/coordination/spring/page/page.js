@@ -59,7 +59,7 @@ function showHistory(name) {
 async function refresh() {
   clearTimeout(timer);
   const thisRequest = ++latestRequest;
-  const all = await request(`?${new URLSearchParams({ search: byId('search').value.trim(), job: openJob })}`).catch((failure) => failure);
+  const all = await request(`?${new URLSearchParams({ search: byId('search').value.trim(), job: openJob, timer: byId('timer-id').value })}`).catch((failure) => failure);
   if (thisRequest !== latestRequest) return;
   timer = setTimeout(refreshIfWatched, REFRESH_MILLIS);
   if (all instanceof Error) {
@@ -76,6 +76,6 @@ function refreshIfWatched() {
 byId('no').onclick = () => byId('confirmation').close();
 byId('close').onclick = () => byId('history').close();
 byId('history').onclose = () => { openJob = ''; };
-byId('search').onchange = refresh;
+byId('search').onchange = byId('timer-id').onchange = refresh;
 byId('live').onchange = document.onvisibilitychange = refreshIfWatched;
 refresh();

@@ -45,6 +45,21 @@ function locks(all) {
   return search.value || search === document.activeElement ? [note('No matching lock is held or awaited.')] : [];
 }
 
+function timers({ pending, rows, searchProblem }) {
+  const isSearch = byId('timer-id').value;
+  if (!rows.length) return [note(searchProblem ?? (isSearch ? 'No pending timer has this id.' : 'No timer is pending.'))];
+  return [
+    ...table('Timers', rows, {
+      Id: (it) => it.id,
+      Topic: (it) => it.topic,
+      Due: (it) => date(it.dueAt),
+      State: (it) => (it.late ? badge(`${time(-it.millis)} late`, 'bad') : `in ${time(Math.max(0, it.millis))}`),
+      Actions: (it) => buttons(it.actions, `Timer ${it.id} of the topic ${it.topic}.`),
+    }),
+    ...(!isSearch && pending > rows.length ? [note(`The first ${rows.length} of ${count(pending, 'timer')}.`)] : []),
+  ];
+}
+
 const permits = (all) => table('Permits', all, {
   Lock: (it) => `${it.name} ${it.key}`.trim(),
   'In use': (it) => share(it.held, it.permits, `${it.held} of ${it.permits}`),
@@ -189,6 +204,7 @@ const sections = (all) => ({
   durableListeners: durableListeners(all.durableListeners),
   storedDeadLetters: deadLetters('Stored dead letters', all.storedDeadLetters),
   deadLetters: deadLetters('Dead letters in memory', all.deadLetters),
+  timers: all.timers ? timers(all.timers) : [],
   caches: caches(all.caches ?? []),
   instances: instances(all.instances),
   leaders: leaders(all.leaders),

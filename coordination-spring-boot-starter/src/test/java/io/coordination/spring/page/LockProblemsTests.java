@@ -83,6 +83,7 @@ class LockProblemsTests {
                         DurableSection.EMPTY,
                         null,
                         new JobSection(List.of()),
+                        TimerSection.Report.NONE,
                         PageSettings.DEFAULTS)
                 .problems();
     }

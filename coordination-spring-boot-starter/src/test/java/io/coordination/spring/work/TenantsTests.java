@@ -14,11 +14,14 @@ import io.coordination.jdbc.MariaDb;
 import io.coordination.jdbc.MySql;
 import io.coordination.jdbc.Postgres;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.operation.OperationSurroundings.Scope;
 import io.coordination.operation.RollbackContext;
 import io.coordination.spring.work.Deployments.Calls;
 import io.coordination.spring.work.Deployments.Instance;
+import io.coordination.timer.Timers;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -179,6 +182,20 @@ class TenantsTests {
         eventually(() -> assertThat(entries())
                 .containsExactlyInAnyOrder("sold tea", "shipped tea", "mailed tea", "cancelled failing"));
         assertThat(TENANT.get()).isEqualTo(north);
+        assertTimerBelongsToItsTenant(instance.bean(Timers.class), north);
+    }
+
+    private void assertTimerBelongsToItsTenant(Timers timers, String tenant) {
+        timers.publishAfter("sales", "17", "coffee", Duration.ofHours(1));
+
+        TENANT.remove();
+        assertThatThrownBy(() -> timers.publishAfter("sales", "17", "milk", Duration.ZERO))
+                .hasMessageContaining("include the tenant in the id");
+        assertThatThrownBy(() -> timers.cancel("sales", "17")).hasMessageContaining("include the tenant in the id");
+
+        TENANT.set(tenant);
+        timers.publishAfter("sales", "17", "cocoa", Duration.ZERO);
+        eventually(() -> assertThat(entries()).contains("shipped cocoa", "mailed cocoa"));
     }
 
     @ParameterizedTest
@@ -206,6 +223,8 @@ class TenantsTests {
         instance.bean(Sales.class).count("tea");
         instance.bean(Sales.class).count("tea");
 
+        assertThatThrownBy(() -> instance.bean(Timers.class).publishAfter("sales", "1", "tea", Duration.ZERO))
+                .hasMessageContaining("Give each tenant a schema");
         instance.publish("news", "tea");
         TENANT.remove();
         instance.publish("sales", "milk", PublishOptions.defaults().withHeader("tenant", "north"));

@@ -62,7 +62,7 @@ class Reservations {
         }
         fencingGuard.check(locks.current().orElseThrow());
         int released = jdbc.sql("""
-                        update seat set reserved_by = null, reserved_until = null, reserved_in = null
+                        update seat set reserved_by = null, reserved_in = null
                         where id = :seat and reserved_in = :purchase""")
                 .param("seat", order.seatId())
                 .param("purchase", order.id())

@@ -6,6 +6,7 @@ import io.coordination.sample.sale.SaleOutcome.Refused;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -20,10 +21,12 @@ public class CheckThenActRepository {
 
     private final JdbcClient jdbc;
     private final TicketSigner ticketSigner;
+    private final ReservationExpiry expiry;
 
-    CheckThenActRepository(JdbcClient jdbc, TicketSigner ticketSigner) {
+    CheckThenActRepository(JdbcClient jdbc, TicketSigner ticketSigner, ReservationExpiry expiry) {
         this.jdbc = jdbc;
         this.ticketSigner = ticketSigner;
+        this.expiry = expiry;
     }
 
     SaleOutcome sell(long seatId, String buyer) {
@@ -36,7 +39,7 @@ public class CheckThenActRepository {
      * @param purchaseId the id of the ticket's purchase, or null for a ticket sold in a load test
      */
     public SaleOutcome sell(long seatId, String buyer, @Nullable String purchaseId) {
-        return runIfFree(
+        return takeIfFree(
                 seatId,
                 buyer,
                 () -> jdbc.sql("""
@@ -50,60 +53,59 @@ public class CheckThenActRepository {
     }
 
     SaleOutcome reserve(long seatId, String buyer) {
-        return runIfFree(
-                seatId,
-                buyer,
-                () -> jdbc.sql("""
-                        update seat
-                        set reserved_by = :buyer, reserved_until = current_timestamp + interval '2' minute
-                        where id = :seat""").param("seat", seatId).param("buyer", buyer).update());
+        return takeIfFree(seatId, buyer, () -> {
+            jdbc.sql("update seat set reserved_by = :buyer, reserved_in = null where id = :seat")
+                    .param("seat", seatId)
+                    .param("buyer", buyer)
+                    .update();
+            expiry.start(seatId);
+        });
     }
 
     /**
-     * Reserves a free seat for a purchase. If the buyer already has a reservation, it stays unchanged, so a rollback
-     * keeps it.
+     * Reserves a free seat for a purchase, whose rollback frees it. If the buyer already has a reservation, it stays
+     * unchanged, so a rollback keeps it.
      */
     public SaleOutcome reserveForPurchase(String purchaseId, long seatId, String buyer) {
-        return runIfFree(
-                seatId,
-                buyer,
-                () -> jdbc.sql("""
-                        update seat
-                        set reserved_by = :buyer, reserved_until = current_timestamp + interval '2' minute, reserved_in = :purchase
-                        where id = :seat and (reserved_until is null or reserved_until <= current_timestamp)""")
-                        .param("seat", seatId)
-                        .param("buyer", buyer)
-                        .param("purchase", purchaseId)
-                        .update());
+        return runIfFree(seatId, buyer, seat -> {
+            jdbc.sql(
+                            "update seat set reserved_by = :buyer, reserved_in = :purchase where id = :seat and reserved_by is null")
+                    .param("seat", seatId)
+                    .param("buyer", buyer)
+                    .param("purchase", purchaseId)
+                    .update();
+            return new Done(seatId, buyer);
+        });
     }
 
     SaleOutcome release(long seatId, String buyer) {
-        return runIfFree(
-                seatId,
-                buyer,
-                () -> jdbc.sql(
-                                "update seat set reserved_until = current_timestamp where id = :seat and reserved_by is not null")
-                        .param("seat", seatId)
-                        .update());
+        return takeIfFree(seatId, buyer, () -> {});
     }
 
-    private SaleOutcome runIfFree(long seatId, String buyer, Runnable action) {
+    /** Ends the buyer's own reservation, if there is one, before the action runs. */
+    private SaleOutcome takeIfFree(long seatId, String buyer, Runnable action) {
+        return runIfFree(seatId, buyer, seat -> {
+            if (seat.hasTimer() && !expiry.tryEnd(seatId)) {
+                return new Refused("The reservation of seat " + seat.label() + " has expired.");
+            }
+            action.run();
+            return new Done(seatId, buyer);
+        });
+    }
+
+    private SaleOutcome runIfFree(long seatId, String buyer, Function<Availability, SaleOutcome> action) {
         Optional<Availability> availability = findAvailability(seatId);
         if (availability.isEmpty()) {
             return new NoSuchSeat(seatId);
         }
         String reason = availability.get().refusalReason(buyer);
-        if (reason != null) {
-            return new Refused(reason);
-        }
-        action.run();
-        return new Done(seatId, buyer);
+        return reason == null ? action.apply(availability.get()) : new Refused(reason);
     }
 
     private Optional<Availability> findAvailability(long seatId) {
         return jdbc.sql("""
                         select s.row_name, s.seat_number, s.reserved_by,
-                               s.reserved_until > current_timestamp as reserved,
+                               s.reserved_by is not null and s.reserved_in is null as has_timer,
                                exists (select 1 from sale where sale.seat_id = s.id) as sold
                         from seat s
                         where s.id = :seat""")
@@ -113,13 +115,14 @@ public class CheckThenActRepository {
     }
 
     private record Availability(
-            String label, boolean sold, @Nullable String reservedBy) {
+            String label, boolean sold, @Nullable String reservedBy, boolean hasTimer) {
 
         static Availability of(ResultSet row) throws SQLException {
             return new Availability(
                     row.getString("row_name") + row.getInt("seat_number"),
                     row.getBoolean("sold"),
-                    row.getBoolean("reserved") ? row.getString("reserved_by") : null);
+                    row.getString("reserved_by"),
+                    row.getBoolean("has_timer"));
         }
 
         @Nullable

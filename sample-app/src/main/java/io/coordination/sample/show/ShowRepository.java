@@ -74,7 +74,7 @@ public class ShowRepository {
     private List<Seat> seats(long showId) {
         return jdbc.sql("""
                         select s.id, s.row_name, s.seat_number,
-                               s.reserved_until > current_timestamp as reserved,
+                               s.reserved_by is not null as reserved,
                                (select count(*) from sale where sale.seat_id = s.id) as sales
                         from seat s
                         where s.show_id = :show

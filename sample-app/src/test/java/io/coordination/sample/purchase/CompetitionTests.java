@@ -3,10 +3,14 @@ package io.coordination.sample.purchase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coordination.durable.DurableListeners;
 import io.coordination.sample.show.Show;
 import io.coordination.sample.show.ShowRepository;
 import io.coordination.test.competition.OtherInstance;
 import io.coordination.test.competition.WithOtherInstance;
+import io.coordination.test.timer.TestTimers;
+import io.coordination.test.timer.WithTestTimers;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +29,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 @SpringBootTest(properties = {"box=box-a", "spring.datasource.url=jdbc:h2:mem:competition;DB_CLOSE_DELAY=-1"})
 @AutoConfigureMockMvc
 @WithOtherInstance
+@WithTestTimers
 class CompetitionTests {
 
     @Autowired
@@ -38,6 +43,9 @@ class CompetitionTests {
 
     @Autowired
     TimelineCleanup cleanup;
+
+    @Autowired
+    TestTimers timers;
 
     @TestBean
     PaymentProvider provider;
@@ -125,6 +133,31 @@ class CompetitionTests {
     @Test
     void reservationTakesTheSeatLock(OtherInstance other) {
         other.assertLocked("seat", seat, () -> reserve("ada"));
+    }
+
+    @Test
+    void reservationExpiresAfterTwoMinutes() {
+        reserve("bob");
+
+        timers.advance(Duration.ofMinutes(1));
+        assertThat(buy()).hasStatus(HttpStatus.CONFLICT);
+
+        timers.advance(Duration.ofMinutes(1));
+        assertThat(buy()).hasStatusOk();
+    }
+
+    @Test
+    void paymentLosesAgainstATimerThatHasFired(@Autowired DurableListeners listeners) {
+        reserve("ada");
+        listeners.pause("free-seat");
+        try {
+            timers.fire("reservation-expiry", Long.toString(seat));
+
+            assertThat(buy()).hasStatus(HttpStatus.CONFLICT).bodyText().contains("has expired");
+        } finally {
+            listeners.resume("free-seat");
+        }
+        assertThat(tickets()).isZero();
     }
 
     private MvcTestResult buy() {

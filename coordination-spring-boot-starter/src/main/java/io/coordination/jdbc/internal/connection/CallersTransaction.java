@@ -86,6 +86,14 @@ public final class CallersTransaction {
         });
     }
 
+    /** Like {@link #runOutside}, in a transaction of their own. */
+    public <T> T runInOwnTransaction(Function<Session, T> statements) {
+        return database.inOwnTransaction(jdbc -> {
+            jdbc.dialect().limitLockWait(jdbc);
+            return statements.apply(jdbc);
+        });
+    }
+
     /**
      * Returns the transaction with which the thread's writes are committed or rolled back, or null if there is none.
      */

@@ -438,6 +438,10 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
 
     // ---- tenants
 
+    default String currentSchema() {
+        return "current_schema";
+    }
+
     /** Returns a query for a text that differs between servers, or null if only the URL identifies a database. */
     default @Nullable String serverIdentityQuery() {
         return null;

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.dialect;
 
+import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.sql.Claim;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.sql.LeaseRow;
@@ -283,6 +284,11 @@ record MySqlDialect() implements Dialect {
                 // With useAffectedRows, the driver returns nothing if the row already had this number
                 || (mark.operator().equals("<=")
                         && lockHighWaterMark(jdbc, mark).contains(mark.number()));
+    }
+
+    @Override
+    public String currentSchema() {
+        return "convert(database() using utf8mb4) collate utf8mb4_bin";
     }
 
     /** The upper bits of {@code uuid_short} are the server's id and the time of its start. */

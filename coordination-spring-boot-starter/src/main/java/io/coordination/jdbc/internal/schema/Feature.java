@@ -27,6 +27,7 @@ public enum Feature {
             "_delivery",
             "_key",
             "_dead_letter"),
+    TIMER("io/coordination/jdbc/timer.sql", OutboxTable.DEFAULT_NAME, "jdbc.outbox-table", "_timer"),
     OPERATION(
             JournalTable.SCRIPT, JournalTable.DEFAULT_NAME, "operations.durable.table", "", "_end", "_lock", "_owner"),
     JOB(JobTable.SCRIPT, JobTable.DEFAULT_NAME, "jdbc.job-table", "");

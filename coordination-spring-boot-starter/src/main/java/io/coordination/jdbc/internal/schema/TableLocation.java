@@ -8,6 +8,7 @@ import io.coordination.jdbc.internal.connection.PendingLookupException;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
+import io.coordination.jdbc.internal.sql.Sql;
 import java.sql.Connection;
 import java.util.Collections;
 import java.util.Map;
@@ -33,7 +34,8 @@ public final class TableLocation {
             Destination destination,
             int urlHash,
             @Nullable String server,
-            String schemaPrefix) {}
+            String schemaPrefix,
+            String defaultSchema) {}
 
     private record Check(Place place, boolean isReached, long at) {}
 
@@ -82,12 +84,21 @@ public final class TableLocation {
                 jdbc.destination(),
                 jdbc.urlHash(),
                 serverOf(jdbc, dialect),
-                qualified.substring(0, qualified.length() - table.length()));
+                qualified.substring(0, qualified.length() - table.length()),
+                dialect.isSupported()
+                        ? Objects.toString(jdbc.queryForObject("select " + dialect.currentSchema(), String.class), "")
+                        : "");
     }
 
     /** Finds the tables ahead of the first caller, who may hold the last connection of the pool. */
     public void prepare() {
         place.get();
+    }
+
+    /** Returns SQL for the schema that a caller's connection has selected, which is empty without a tenant. */
+    public Sql tenantSql() {
+        Place known = place.get();
+        return new Sql("coalesce(nullif(" + known.dialect().currentSchema() + ", ?), '')", known.defaultSchema());
     }
 
     /** Whether {@link #findPrefix} finds the tables. */

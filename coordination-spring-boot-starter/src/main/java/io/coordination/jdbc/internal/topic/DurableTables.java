@@ -44,7 +44,7 @@ public final class DurableTables {
     static final String LOG_COLUMNS = "id, topic_id, log_position, committed_at, sender, message_number, payload";
     static final String CURSOR_COLUMNS = "id, scope_id, kind, topic, listener, node, log_position, seen_at";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration BULK_TIMEOUT = Duration.ofMinutes(10);
 
     public final String log;
@@ -52,6 +52,7 @@ public final class DurableTables {
     public final String delivery;
     public final String key;
     public final String deadLetter;
+    final String timer;
     public final String scope;
     /** The scope of the cursors that release 0.3 must not read, because it fails on an unknown kind. */
     final String pauseScope;
@@ -59,6 +60,7 @@ public final class DurableTables {
     public final HeadersColumn headers;
     final TableLocation location;
     final ScanFloors floors;
+    final TimerMark timerMark;
 
     /** The ids of topics and listeners, which each message needs. */
     private final ConcurrentLruCache<List<String>, String> cachedIds =
@@ -76,9 +78,11 @@ public final class DurableTables {
         delivery = outbox.name() + "_delivery";
         key = outbox.name() + "_key";
         deadLetter = outbox.name() + "_dead_letter";
+        timer = outbox.name() + "_timer";
         floors = new ScanFloors(cursor);
         scope = scopeOf(outbox, cluster);
         pauseScope = id("", "pauses");
+        timerMark = new TimerMark(cursor, id("", "timers"));
         tables = new TableSet(Feature.TOPICS, outbox.name());
         database = new Database(connections, TIMEOUT, tables);
         bulkDatabase = tables.in(applicationDataSource, BULK_TIMEOUT);
@@ -159,6 +163,14 @@ public final class DurableTables {
 
     <T> T inTransaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
         return prepared(database).inOwnTransaction(purpose, dialect -> dialect.beginStatements(commit), body);
+    }
+
+    /** Runs a short, durable transaction whose locking reads lock no gaps on MariaDB and MySQL. */
+    <T> T inReadCommittedTransaction(Function<Statements, T> body) {
+        Function<Dialect, List<String>> begin = dialect -> Stream.concat(
+                        dialect.beginBulkStatements().stream(), dialect.settingStatements(Commit.DURABLE).stream())
+                .toList();
+        return prepared(database).inOwnTransaction(Purpose.OTHER, begin, body);
     }
 
     /** Runs a transaction that may change millions of rows. */

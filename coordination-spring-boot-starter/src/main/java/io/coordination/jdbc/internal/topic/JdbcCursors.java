@@ -30,7 +30,12 @@ public final class JdbcCursors implements Cursors {
      * @param lowestPosition 0 if a message has no position yet
      */
     private record CursorRow(
-            Cursor cursor, long now, long lowestPosition, long firstSequencedPosition, PendingWork pending) {}
+            Cursor cursor,
+            long now,
+            long lowestPosition,
+            long firstSequencedPosition,
+            PendingWork pending,
+            boolean hasTimerMark) {}
 
     private final DurableTables tables;
     private final FloorKeeper floorKeeper;
@@ -58,6 +63,7 @@ public final class JdbcCursors implements Cursors {
             return new Result(dialect, statements.query(selectCursors(dialect), JdbcCursors::mapCursorRow));
         });
         if (!node.isEmpty()) {
+            tables.timerMark.listener.accept(result.rows().stream().anyMatch(CursorRow::hasTimerMark));
             floorKeeper.maintain(
                     result.dialect(),
                     result.rows().stream()
@@ -87,8 +93,9 @@ public final class JdbcCursors implements Cursors {
                 .add(" order by d.listener_id, d.log_position" + dialect.limit(1) + "), ")
                 .add("(select k.due_at from " + tables.key + " k where k.listener_id = c.id")
                 .add(floors.fromTime(dialect, "k.due_at", id))
-                .add(" order by k.listener_id, k.due_at" + dialect.limit(1) + ")")
-                .add(" from " + tables.cursor + " c where c.scope_id in (?, ?)", tables.scope, tables.pauseScope);
+                .add(" order by k.listener_id, k.due_at" + dialect.limit(1) + "), (")
+                .add(tables.timerMark.selectSql())
+                .add(") from " + tables.cursor + " c where c.scope_id in (?, ?)", tables.scope, tables.pauseScope);
     }
 
     private static CursorRow mapCursorRow(ResultSet row, int index) throws SQLException {
@@ -104,7 +111,8 @@ public final class JdbcCursors implements Cursors {
                 row.getLong(7),
                 longOrMaxValue(row, 8),
                 longOrMaxValue(row, 9),
-                new PendingWork(longOrMaxValue(row, 10), longOrMaxValue(row, 11)));
+                new PendingWork(longOrMaxValue(row, 10), longOrMaxValue(row, 11)),
+                row.getInt(12) == 1);
     }
 
     private static long longOrMaxValue(ResultSet row, int column) throws SQLException {

@@ -2,7 +2,6 @@ package io.coordination.jdbc.internal.topic;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
-import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicLog;
@@ -45,18 +44,12 @@ public final class JdbcTopicLog implements TopicLog {
     @Override
     public AddedMessage add(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
 
-        return write(newMessage(owner, topic, payload, headers, true), onCommit);
+        return write(outbox.newMessage(owner, topic, payload, headers, true), onCommit);
     }
 
     @Override
     public AddedMessage append(ProcessId owner, String topic, Body payload, Headers headers, Runnable onCommit) {
-        return write(newMessage(owner, topic, payload, headers, false), onCommit);
-    }
-
-    private NewMessage newMessage(ProcessId owner, String topic, Body payload, Headers headers, boolean hasOutboxRow) {
-        long number = outbox.nextTimestamp();
-        Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload, headers);
-        return new NewMessage(row, number, hasOutboxRow);
+        return write(outbox.newMessage(owner, topic, payload, headers, false), onCommit);
     }
 
     private AddedMessage write(NewMessage message, Runnable onCommit) {

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  */
 record MessageInserts(DurableTables tables, OutboxWriter outbox, String logPrefix, String outboxPrefix) {
 
+    /** A statement stays well below the default packet size of MySQL and MariaDB. */
+    static final int MAX_BYTES = 1 << 20;
+
     /** Throws an exception unless the caller's connection reaches the tables that the instances read. */
     static MessageInserts on(Session caller, DurableTables tables, OutboxWriter outbox, String topic) {
         String outboxPrefix = outbox.requirePrefix(caller, topic);

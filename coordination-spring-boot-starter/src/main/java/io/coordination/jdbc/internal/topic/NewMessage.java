@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.topic;
 
 import io.coordination.causal.Outbox;
+import io.coordination.work.internal.Headers;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -13,5 +14,9 @@ record NewMessage(Outbox.Row row, long number, boolean hasOutboxRow, AtomicBoole
 
     NewMessage(Outbox.Row row, long number, boolean hasOutboxRow) {
         this(row, number, hasOutboxRow, new AtomicBoolean());
+    }
+
+    int bytes() {
+        return row.payload().length() + Headers.of(row.headers()).bytes();
     }
 }

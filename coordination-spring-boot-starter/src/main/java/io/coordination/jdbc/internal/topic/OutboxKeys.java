@@ -31,8 +31,11 @@ public final class OutboxKeys {
 
     /** Creates the key of a message that is in the log. Keys increase over time, so that new rows share index pages. */
     String newLoggedKey(long time) {
-        return loggedPrefix
-                + HexFormat.of().toHexDigits(time)
+        return loggedPrefix + newOrderedKey(time);
+    }
+
+    static String newOrderedKey(long time) {
+        return HexFormat.of().toHexDigits(time)
                 + HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits());
     }
 

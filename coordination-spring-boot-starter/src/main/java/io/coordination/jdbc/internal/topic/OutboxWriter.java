@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.topic;
 
+import io.coordination.ProcessId;
 import io.coordination.causal.Outbox.Row;
 import io.coordination.channel.Body;
 import io.coordination.jdbc.OutboxTable;
@@ -15,11 +16,13 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.HybridClock;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -56,12 +59,17 @@ public final class OutboxWriter {
      * the outbox.
      */
     public boolean requireWritable(String topic) {
+        return requireWritable(reason -> describeRefusal(topic) + reason + ". Publish it");
+    }
+
+    /** @param errorStart returns the error for a reason, up to the object of its remedy */
+    boolean requireWritable(UnaryOperator<String> errorStart) {
         ThreadTransaction open = transaction.find();
         if (open == null && ThreadTransaction.open() != null) {
-            throw notWritableError(topic, "the active transaction does not use the outbox's data source");
+            throw notWritableError(errorStart.apply("the active transaction does not use the outbox's data source"));
         }
         if (open != null && open.isReadOnly()) {
-            throw notWritableError(topic, "the active transaction is read-only");
+            throw notWritableError(errorStart.apply("the active transaction is read-only"));
         }
         return open != null;
     }
@@ -69,6 +77,12 @@ public final class OutboxWriter {
     /** Returns a timestamp that increases with each call. */
     long nextTimestamp() {
         return hybridClock.next(clock.now().micros());
+    }
+
+    NewMessage newMessage(ProcessId owner, String topic, Body payload, Headers messageHeaders, boolean hasOutboxRow) {
+        long number = nextTimestamp();
+        return new NewMessage(
+                new Row(keys.newLoggedKey(number), owner, null, topic, payload, messageHeaders), number, hasOutboxRow);
     }
 
     /** Looks up the table before the caller's connection is taken, because that may need another one. */
@@ -129,10 +143,9 @@ public final class OutboxWriter {
         return "A message to the topic \"" + topic + "\" cannot be written into the outbox: ";
     }
 
-    private static IllegalStateException notWritableError(String topic, String reason) {
-        return new IllegalStateException(describeRefusal(topic) + reason
-                + ". Publish it in a read-write transaction on the outbox's data source, or outside any"
-                + " transaction.");
+    private static IllegalStateException notWritableError(String start) {
+        return new IllegalStateException(
+                start + " in a read-write transaction on the outbox's data source, or outside any transaction.");
     }
 
     public <T> T translateErrors(Supplier<@Nullable T> statements) {

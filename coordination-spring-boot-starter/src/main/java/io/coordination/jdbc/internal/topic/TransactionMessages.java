@@ -9,7 +9,6 @@ import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.transaction.DelayedWrite;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
-import io.coordination.work.internal.Headers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -31,9 +30,6 @@ import org.springframework.transaction.support.TransactionSynchronization;
  * had to be written earlier gets a new timestamp just before the commit.
  */
 final class TransactionMessages implements TransactionSynchronization, DelayedWrite.Write {
-
-    /** A statement stays well below the default packet size of MySQL and MariaDB. */
-    private static final int MAX_BYTES_PER_INSERT = 1 << 20;
 
     private static final int MAX_MESSAGES_PER_INSERT = 512;
 
@@ -80,14 +76,15 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
 
     void add(NewMessage message, Runnable onCommit) {
         unwritten.add(message);
-        unwrittenBytes += message.row().payload().length()
-                + Headers.of(message.row().headers()).bytes();
+        unwrittenBytes += message.bytes();
         callbacksByTopic.put(message.row().topic(), onCommit);
         TransactionConnection connection = transaction.connection();
         if (delay == null && connection != null && connection.isBoundTo(statements.dataSource())) {
             delay = DelayedWrite.tryBegin(connection, this);
         }
-        if (delay == null || unwritten.size() == MAX_MESSAGES_PER_INSERT || unwrittenBytes >= MAX_BYTES_PER_INSERT) {
+        if (delay == null
+                || unwritten.size() == MAX_MESSAGES_PER_INSERT
+                || unwrittenBytes >= MessageInserts.MAX_BYTES) {
             writeNow();
         }
         String key = message.row().key();

@@ -1,10 +1,12 @@
 package io.coordination.process;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.timer.Timers;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -26,18 +28,20 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * A process without listeners that publishes orders while the table {@code shop} is marked as open. Some orders are
- * rolled back.
+ * rolled back. Each order gets a timer, which a later transaction may cancel to pay the order.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class OrderingInstance {
 
     static final String TOPIC = "orders";
+    static final String EXPIRY = "expiry";
 
     private static final Logger log = LoggerFactory.getLogger(OrderingInstance.class);
     private static final int THREADS = 2;
     private static final int PAUSE_MILLIS = 50;
     private static final int ROLLBACK_ONE_IN = 10;
+    private static final int MAX_DELAY_MILLIS = 400;
 
     /**
      * Inserts the next order of a random customer. The customer's row stays locked until the commit, so the sequence is
@@ -56,6 +60,7 @@ class OrderingInstance {
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
     private final CrossInstanceSynchronizer synchronizer;
+    private final Timers timers;
     private final String node;
     private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(THREADS);
 
@@ -63,10 +68,12 @@ class OrderingInstance {
             JdbcTemplate jdbc,
             TransactionTemplate transaction,
             CrossInstanceSynchronizer synchronizer,
+            Timers timers,
             @Value("${coordination.node-id}") String node) {
         this.jdbc = jdbc;
         this.transaction = transaction;
         this.synchronizer = synchronizer;
+        this.timers = timers;
         this.node = node;
     }
 
@@ -110,9 +117,24 @@ class OrderingInstance {
         }
     }
 
+    /** Skips an order that is not committed, because its process may be paused. */
+    private void tryPay(long order) {
+        if (timers.find(EXPIRY, Long.toString(order)).isPresent() && timers.cancel(EXPIRY, Long.toString(order))) {
+            jdbc.update("insert into outcome (order_id, paid) values (?, true)", order);
+        }
+    }
+
     private void placeOrder(TransactionStatus status) {
         jdbc.query(NEXT_ORDER_SQL, (row, rowNumber) -> new Order(row.getLong(1), row.getInt(2)), node)
-                .forEach(order -> synchronizer.publish(TOPIC, order));
+                .forEach(order -> {
+                    synchronizer.publish(TOPIC, order);
+                    timers.publishAfter(
+                            EXPIRY,
+                            Long.toString(order.id()),
+                            order,
+                            Duration.ofMillis(order.id() * 37 % MAX_DELAY_MILLIS));
+                    tryPay(order.id() - 5);
+                });
         if (ThreadLocalRandom.current().nextInt(ROLLBACK_ONE_IN) == 0) {
             status.setRollbackOnly();
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Verifies that each order is shipped exactly once while processes are paused, killed, replaced and scaled to zero, and
- * the database restarts.
+ * the database restarts. Its timer must either fire once or be cancelled.
  */
 @EnabledOnOs(OS.LINUX)
 class ShippedOnceTests {
@@ -23,6 +23,7 @@ class ShippedOnceTests {
 
     private static final List<String> SETTINGS = List.of(
             "--coordination.messages.topics." + OrderingInstance.TOPIC + ".publish=durable",
+            "--coordination.messages.topics." + OrderingInstance.EXPIRY + ".publish=durable",
             // The log is retained this long for a killed process
             "--coordination.messages.patience=5s",
             "--coordination.jdbc.initialize-schema=always",
@@ -32,9 +33,10 @@ class ShippedOnceTests {
     private static final String TABLES = """
             create table shop as select true as open;
             create table customer as select id, 0 as sequence from generate_series(1, 20) id;
-            create table orders (id bigint generated always as identity, customer int, sequence int, node text);
+            create table orders (id bigint generated always as identity, customer int, sequence int, node text, at timestamptz default clock_timestamp());
             create table shipment (id bigint generated always as identity, order_id bigint, node text);
             create table audit (order_id bigint);
+            create table outcome (order_id bigint, paid boolean, at timestamptz default clock_timestamp());
             create table held (order_id bigint)
             """;
 
@@ -75,13 +77,15 @@ class ShippedOnceTests {
             shop.jdbc.update("update shop set open = false");
             await("all orders are shipped", () -> countUnhandledOrders(shop, "shipment") == 0);
             await("all orders are audited", () -> countUnhandledOrders(shop, "audit") == 0);
-            for (String suffix : List.of("", "_log", "_delivery", "_key", "_dead_letter")) {
+            await("all orders are paid or expired", () -> countUnhandledOrders(shop, "outcome") == 0);
+            for (String suffix : List.of("", "_timer", "_log", "_delivery", "_key", "_dead_letter")) {
                 String name = "coordination_outbox" + suffix;
                 await(name + " is empty", () -> shop.queryLong("select count(*) from " + name) == 0);
             }
             shop.killAll();
 
             assertShippedOnceAndInOrder(shop);
+            assertPaidOrExpiredOnce(shop);
         }
     }
 
@@ -103,6 +107,19 @@ class ShippedOnceTests {
     private static long countUnhandledOrders(Applications shop, String table) {
         return shop.queryLong(
                 "select count(*) from (select id from orders except select order_id from " + table + ") o");
+    }
+
+    private static void assertPaidOrExpiredOnce(Applications shop) {
+        assertThat(shop.jdbc.queryForList("select order_id from outcome order by 1", Long.class))
+                .isEqualTo(shop.jdbc.queryForList("select id from orders order by 1", Long.class));
+        assertThat(shop.queryLong("select count(distinct paid) from outcome"))
+                .as("kinds of outcome")
+                .isEqualTo(2);
+        assertThat(
+                        shop.jdbc.queryForList(
+                                "select id from orders o join outcome e on order_id = id where not paid and e.at < o.at + id * 37 % 400 * interval '1 ms'"))
+                .as("orders that expired early")
+                .isEmpty();
     }
 
     private static void assertShippedOnceAndInOrder(Applications shop) {

@@ -47,6 +47,11 @@ class ShippingInstance {
         }
     }
 
+    @CausalListener(topic = OrderingInstance.EXPIRY, name = "expire", oncePerApplication = true)
+    void expire(Order order) {
+        jdbc.update("insert into outcome (order_id, paid) values (?, false)", order.id());
+    }
+
     /** Audits an order, with enough attempts to outlast a restart of the database. */
     @CausalListener(topic = OrderingInstance.TOPIC, name = "audit", attempts = 20)
     void audit(Order order) {

@@ -32,6 +32,9 @@ public final class Phases {
      * operation, acquire locks and publish messages.
      */
     public static final int ELECTION = OPERATIONS - 128;
+    /** Timers stop firing while messaging can still send their messages. */
+    public static final int TIMERS = OPERATIONS - 254;
+
     /** Tracked client connections are closed while messaging can still notify the other instances. */
     public static final int CONNECTIONS_END = OPERATIONS - 255;
     /** Messaging stops before the locks, because message handlers may acquire locks. */

@@ -155,7 +155,7 @@ public final class DataSources implements AutoCloseable {
                     case INBOX -> jdbc.inboxTable();
                     case STATE -> jdbc.stateTable();
                     case MAILBOX -> jdbc.mailboxTable();
-                    case OUTBOX, TOPICS -> jdbc.outboxTable();
+                    case OUTBOX, TOPICS, TIMER -> jdbc.outboxTable();
                     case OPERATION -> journalTable;
                     case JOB -> jdbc.jobTable();
                 });
@@ -177,10 +177,15 @@ public final class DataSources implements AutoCloseable {
         return isOnDemand ? BorrowedConnections.ofStore(dataSource) : BorrowedConnections.ofCaller(dataSource);
     }
 
+    public boolean mayCreateTables(DataSource dataSource) {
+        SchemaInitialization mode = jdbc.initializeSchema();
+        return mode == SchemaInitialization.ALWAYS || (mode == SchemaInitialization.EMBEDDED && isEmbedded(dataSource));
+    }
+
     /** Creates the tables of a feature if {@code initialize-schema} asks for that. Returns whether it does. */
     public boolean createTables(Feature feature, DataSource dataSource) {
         SchemaInitialization mode = jdbc.initializeSchema();
-        if (mode == SchemaInitialization.NEVER || mode == SchemaInitialization.EMBEDDED && !isEmbedded(dataSource)) {
+        if (!mayCreateTables(dataSource)) {
             return false;
         }
         try {

@@ -29,11 +29,6 @@ public final class TableInitializerBean extends DataSourceScriptDatabaseInitiali
         return databases.isEmbedded(target);
     }
 
-    /** See {@link TableInitializer#requireCreated}. */
-    public void requireCreated() {
-        databases.initializer(target).requireCreated(databases.tables(feature));
-    }
-
     @Override
     public boolean initializeDatabase() {
         return !databases.isCreatedOnUse(feature) && databases.createTables(feature, target);

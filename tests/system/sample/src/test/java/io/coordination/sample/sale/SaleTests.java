@@ -11,7 +11,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpStatus;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 @BoxOfficeTest
@@ -22,9 +21,6 @@ class SaleTests {
 
     @Autowired
     ShowRepository shows;
-
-    @Autowired
-    JdbcClient jdbc;
 
     Show show;
     long seat;
@@ -63,29 +59,6 @@ class SaleTests {
 
         buy(seat, "ada").expectStatus().isOk();
         assertThat(currentSeat().status()).isEqualTo(SeatStatus.SOLD);
-    }
-
-    @Test
-    void reservationLastsTwoMinutes() {
-        reserve("ada").expectStatus().isOk();
-
-        long seconds = jdbc.sql(
-                        "select extract(epoch from (reserved_until - current_timestamp)) from seat where id = ?")
-                .param(seat)
-                .query(Long.class)
-                .single();
-        assertThat(seconds).isBetween(60L, 120L);
-    }
-
-    @Test
-    void expiredReservationFreesTheSeat() {
-        reserve("ada").expectStatus().isOk();
-        jdbc.sql("update seat set reserved_until = current_timestamp - interval '1' second where id = ?")
-                .param(seat)
-                .update();
-        assertThat(currentSeat().status()).isEqualTo(SeatStatus.FREE);
-
-        buy(seat, "bob").expectStatus().isOk();
     }
 
     @Test

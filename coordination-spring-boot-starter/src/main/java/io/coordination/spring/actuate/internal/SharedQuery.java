@@ -1,7 +1,6 @@
-package io.coordination.spring.actuate;
+package io.coordination.spring.actuate.internal;
 
 import io.coordination.runtime.Workers;
-import io.coordination.spring.actuate.internal.ReportText;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +17,7 @@ import org.slf4j.Logger;
  * the query fails or takes more than 2 s, the callers receive the previous result and a description of the problem.
  * Thread-safe.
  */
-final class SharedQuery<T> {
+public final class SharedQuery<T> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -26,7 +25,7 @@ final class SharedQuery<T> {
      * @param readAt when the value was read from the source; null if no read has succeeded yet
      * @param problem the reason why the value is stale; null if it is current
      */
-    record Reading<T>(
+    public record Reading<T>(
             T value, @Nullable Instant readAt, @Nullable String problem) {
 
         Reading<T> withProblem(String newProblem) {
@@ -49,7 +48,8 @@ final class SharedQuery<T> {
      * @param source "database" or "store", as used in problem descriptions
      * @param initialValue the value to report until the first query succeeds
      */
-    SharedQuery(String source, Supplier<T> query, T initialValue, TimeSource time, boolean hideData, Logger log) {
+    public SharedQuery(
+            String source, Supplier<T> query, T initialValue, TimeSource time, boolean hideData, Logger log) {
         this.source = source;
         this.query = query;
         this.time = time;
@@ -59,7 +59,7 @@ final class SharedQuery<T> {
     }
 
     /** Returns the latest reading. Blocks for at most 2 s. */
-    Reading<T> read() {
+    public Reading<T> read() {
         return startOrJoinQuery().join() ? latest : latest.withProblem(ReportText.timedOut(source, TIMEOUT));
     }
 

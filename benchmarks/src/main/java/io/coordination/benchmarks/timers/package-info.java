@@ -1,0 +1,5 @@
+/** Compares timers with the tasks of db-scheduler. */
+@NullMarked
+package io.coordination.benchmarks.timers;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,62 @@
+package io.coordination.durable;
+
+import io.coordination.causal.Outbox;
+import io.coordination.causal.internal.DelayedPublisher;
+import io.coordination.durable.internal.TimerTopics;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Connects timers to the durable topics of this instance. */
+record TopicsForTimers(LocalTopics topics, LoggedOutbox outbox) implements TimerTopics {
+
+    @Override
+    public DelayedPublisher publisher() {
+        DelayedPublisher publisher = outbox.delayedPublisher;
+        if (publisher == null) {
+            throw new IllegalStateException("Timers need the starter's CrossInstanceSynchronizer. Remove the"
+                    + " application's own bean of that type.");
+        }
+        return publisher;
+    }
+
+    @Override
+    public void addBeforeStart(String topic) {
+        topics.addBeforeStart(topic);
+    }
+
+    @Override
+    public Set<String> queryNames() {
+        return topics.queryProgress().stream().map(TopicProgress::topic).collect(Collectors.toSet());
+    }
+
+    @Override
+    public List<String> queryBusyListeners() {
+        return topics.queryProgress().stream()
+                .flatMap(progress -> progress.listeners().stream()
+                        .filter(cursor ->
+                                progress.hasUnsequenced() || progress.handledPosition(cursor) < progress.head())
+                        .map(Cursor::listener)
+                        .filter(name -> !progress.findRunningInstances(name).isEmpty()
+                                && progress.findPause(name).isEmpty()))
+                .toList();
+    }
+
+    @Override
+    public void onFired(List<FiredMessage> messages) {
+        Set<String> names =
+                messages.stream().map(message -> message.row().topic()).collect(Collectors.toSet());
+        names.forEach(topics::onCommit);
+        for (FiredMessage message : messages) {
+            Outbox.Row row = message.hasOutboxRow() ? message.row() : LoggedOutbox.withoutRow(message.row());
+            publisher().onCommitted(row, message.id(), message.hasOutboxRow());
+        }
+        for (String name : names) {
+            // The instances that have this topic would find its messages only with their next heartbeat
+            if (!topics.topicsByName.containsKey(name)) {
+                topics.context.store().log().assignPositions(name, messages.size());
+                topics.links.notifyOtherInstances(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.coordination.state;
+
+import io.coordination.runtime.LogText;
+import io.coordination.state.internal.StateTimeout;
+import io.coordination.state.internal.StateTimers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+
+/**
+ * The timeouts of one definition. The write that enters a state sets one timer for each of its durations, and the write
+ * that leaves it cancels them. A timer may have fired by then, so its message names the stay that it belongs to.
+ */
+record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers) {
+
+    private static final int MAX_KEY_LENGTH_IN_ID = 200;
+
+    /** Runs the write that replaces one stored state with the next, and updates the timers with it. */
+    boolean write(String key, StoredState last, StoredState next, Callable<Boolean> write) throws Exception {
+        boolean isNewStay = !next.transition().equals(last.transition());
+        boolean isNewDefinition = !next.definition().equals(last.definition());
+        if (!(isNewStay || isNewDefinition)
+                || (durationsIn(last).isEmpty() && durationsIn(next).isEmpty())) {
+            return write.call();
+        }
+        return timers.writeAtomically(() -> {
+            if (!write.call()) {
+                return false;
+            }
+            if (isNewStay && hasBegun(last)) {
+                timerIds(key, last).forEach(timers::cancel);
+            }
+            if (isNewStay || timerIds(key, next).stream().noneMatch(timers::isPending)) {
+                setTimers(key, next, Duration.ZERO);
+            }
+            return true;
+        });
+    }
+
+    /** Sets the timers for the durations that have not elapsed. */
+    private void setTimers(String key, StoredState stay, Duration elapsed) {
+        List<Duration> durations = durationsIn(stay);
+        List<String> ids = timerIds(key, stay);
+        Duration previous = elapsed;
+        for (int i = 0; i < durations.size(); i++) {
+            Duration duration = durations.get(i);
+            if (duration.compareTo(elapsed) > 0) {
+                boolean isLast = i == durations.size() - 1;
+                timers.set(
+                        ids.get(i),
+                        new StateTimeout(stay.version(), stay.transition(), previous, duration, isLast, key),
+                        duration.minus(elapsed));
+                previous = duration;
+            }
+        }
+    }
+
+    /** The id of the change makes a timer's id unique. The key is there for operators. */
+    private List<String> timerIds(String key, StoredState stay) {
+        String label =
+                key.substring(0, Math.min(key.length(), MAX_KEY_LENGTH_IN_ID)).replaceAll("[\\p{Cc}\\p{Cs}]", "?");
+        return IntStream.range(0, durationsIn(stay).size())
+                .mapToObj(index -> label + "/" + stay.transition() + "/" + index)
+                .toList();
+    }
+
+    private List<Duration> durationsIn(StoredState stay) {
+        S state = definition.stateNames().find(stay.state(), stay.transition());
+        return state == null ? List.of() : definition.timeoutsIn(state);
+    }
+
+    /** False for an initial state that was never started, because the id of its change has no random part. */
+    static boolean hasBegun(StoredState stay) {
+        return stay.version() > 0 || stay.transition().length() > StateNames.RANDOM_CHARACTERS;
+    }
+
+    /** Returns the durations whose transitions a timeout must run, given the state that has not been left since. */
+    List<Duration> dueDurations(StateTimeout timeout, StoredState stay) {
+        String subject = "The timeout of " + definition.name() + " " + LogText.of(timeout.key());
+        if (!stay.transition().equals(timeout.entry())) {
+            throw new SharedStateException(subject + " does not find the state that has set it. If each tenant has its"
+                    + " own states, define a ContextPropagator. If the state was deleted, discard the dead letter.");
+        }
+        List<Duration> remaining = durationsIn(stay).stream()
+                .filter(duration -> duration.compareTo(timeout.previous()) > 0)
+                .toList();
+        if (remaining.isEmpty()) {
+            throw new SharedStateException(subject + " after " + timeout.elapsed() + " is not in the definition of this"
+                    + " instance. That is expected during an update. If you have removed it, discard the dead letter.");
+        }
+        return remaining.stream()
+                .filter(duration -> duration.compareTo(timeout.elapsed()) <= 0)
+                .toList();
+    }
+
+    /** This definition may have longer durations than the one that has set the timers. */
+    void onStayed(StateTimeout timeout, StoredState stay) {
+        if (timeout.isLast()) {
+            setTimers(timeout.key(), stay, timeout.elapsed());
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The implementation of timers. A timer is a row in a {@link io.coordination.timer.internal.TimerStore}, and the
+ * transaction that deletes the row decides whether it fires or is cancelled. Everything else only decides when an
+ * instance looks for due rows. All times are microseconds since 1970 by the database's clock.
+ */
+@NullMarked
+package io.coordination.timer.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,137 @@
+package io.coordination.spring.page;
+
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.spring.actuate.internal.DatabaseCalls;
+import io.coordination.spring.actuate.internal.SharedQuery;
+import io.coordination.spring.page.Snapshot.Action;
+import io.coordination.spring.page.Snapshot.Problem;
+import io.coordination.time.TimeSource;
+import io.coordination.timer.internal.StoredTimer;
+import io.coordination.timer.internal.TimerService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** The dashboard's timers and their actions. All instances share them, so only the one that serves the page reads them. */
+final class TimerSection {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.durable");
+    private static final int MAX_ROWS = 20;
+    private static final Duration LATE_AFTER = Duration.ofSeconds(5);
+
+    /**
+     * @param pending null until the timers have been counted
+     * @param rows the timers that are due first, or those with the id of a search
+     * @param searchProblem null unless the search has failed
+     */
+    record Rows(
+            @Nullable Long pending,
+            List<Row> rows,
+            @Nullable String searchProblem) {}
+
+    /** @param millis the time until the timer is due, which is negative afterwards */
+    record Row(String topic, String id, String dueAt, long millis, boolean late, List<Action> actions) {}
+
+    /** @param rows null if the application uses no timers */
+    record Report(@Nullable Rows rows, List<Problem> problems) {
+        static final Report NONE = new Report(null, List.of());
+    }
+
+    private final TimerService timers;
+    private final String node;
+    private final @Nullable String token;
+    private final PageSettings settings;
+    private final SharedQuery<List<StoredTimer>> first;
+    private final DatabaseCalls calls;
+
+    TimerSection(TimerService timers, String node, @Nullable String token, PageSettings settings, TimeSource time) {
+        this.timers = timers;
+        this.node = node;
+        this.token = token;
+        this.settings = settings;
+        this.first = new SharedQuery<>(
+                "database", () -> timers.store.list(MAX_ROWS), List.of(), time, settings.hideData(), log);
+        this.calls = new DatabaseCalls(settings.hideData(), log);
+    }
+
+    /** @param id the id to search for, or an empty text */
+    Report report(String id) {
+        if (!timers.isActive()) {
+            return Report.NONE;
+        }
+        Long count = timers.count.get();
+        SharedQuery.Reading<List<StoredTimer>> reading = first.read();
+        List<StoredTimer> due = reading.value();
+        Long pending = due.size() < MAX_ROWS ? Long.valueOf(due.size()) : count;
+        Rows rows = id.isEmpty()
+                ? new Rows(pending, toRows(due), null)
+                : calls.read(
+                        () -> new Rows(pending, toRows(timers.search(id)), null),
+                        failure -> new Rows(pending, List.of(), failure));
+        String failure = reading.problem();
+        return new Report(
+                rows,
+                failure == null
+                        ? due.stream()
+                                .limit(1)
+                                .filter(TimerSection::isLate)
+                                .map(this::toProblem)
+                                .toList()
+                        : List.of(Problem.unreadable(
+                                "timers", node, "the timers", "database", failure, reading.readAt())));
+    }
+
+    private static boolean isLate(StoredTimer timer) {
+        return timer.dueIn().plus(LATE_AFTER).isNegative();
+    }
+
+    private Problem toProblem(StoredTimer timer) {
+        return Problem.of(
+                "late timers",
+                "A timer of the topic \"" + timer.topic() + "\" is due, but has not fired.",
+                "Look for an open transaction that has set or cancelled it. If many timers are late, check the database and the logs.",
+                Map.of("Id", settings.display(timer.id()), "Due", timer.dueAt().toString()));
+    }
+
+    private List<Row> toRows(List<StoredTimer> stored) {
+        return stored.stream().map(this::toRow).toList();
+    }
+
+    private Row toRow(StoredTimer timer) {
+        String id = settings.display(timer.id());
+        // The topic and the id are there for the audit log
+        String target = String.join(Action.SEPARATOR, timer.topic(), id, timer.handle());
+        return new Row(
+                timer.topic(),
+                id,
+                timer.dueAt().toString(),
+                timer.dueIn().toMillis(),
+                isLate(timer),
+                Action.offered(
+                        Action.of(Action.FIRE_TIMER, node, target, token),
+                        Action.of(Action.CANCEL_TIMER, node, target, token)));
+    }
+
+    String fire(String target) {
+        return change(target, timers::fireNow, "The timer fires now.");
+    }
+
+    String cancel(String target) {
+        return change(target, timers.store::delete, "The timer is cancelled.");
+    }
+
+    private String change(String target, Predicate<String> change, String success) {
+        String handle = target.substring(target.lastIndexOf(Action.SEPARATOR) + 1);
+        return calls.change(
+                () -> {
+                    String outcome =
+                            change.test(handle) ? success : "That timer has fired, or was cancelled or replaced.";
+                    log.info("{}: {}", target.replace(Action.SEPARATOR, " "), outcome);
+                    return outcome;
+                },
+                failure -> failure);
+    }
+}
