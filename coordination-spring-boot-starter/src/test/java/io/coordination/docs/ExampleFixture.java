@@ -11,6 +11,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.state.SharedStates;
+import io.coordination.timer.Timers;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,6 +52,9 @@ public abstract class ExampleFixture {
     protected SharedStates shared;
 
     @Autowired
+    protected Timers timers;
+
+    @Autowired
     protected Shop orders;
 
     @Autowired
@@ -67,7 +71,8 @@ public abstract class ExampleFixture {
 
     public enum Status {
         RESERVED,
-        PAID
+        PAID,
+        EXPIRED
     }
 
     public enum Event {
@@ -122,6 +127,10 @@ public abstract class ExampleFixture {
 
         public void sell(String seat, FencingToken token) {
             calls.add("sell " + seat + " " + token);
+        }
+
+        public void release(Order order) {
+            calls.add("release " + order);
         }
 
         public void mark(String seat) {

@@ -18,6 +18,8 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -85,7 +87,11 @@ class ExamplesTests {
                         await().pollInterval(POLL_INTERVAL)
                                 .until(() -> context.getBean(InstanceCoordinator.class)
                                         .isLeader("expiry"));
-                        for (Method method : type.getDeclaredMethods()) {
+                        Method[] methods = type.getDeclaredMethods();
+                        Arrays.sort(
+                                methods,
+                                Comparator.comparing(method -> example.text().indexOf(" " + method.getName() + "(")));
+                        for (Method method : methods) {
                             invokeExampleMethod(method, context);
                         }
                         List<String> calls = context.getBean(ExampleFixture.Shop.class).calls;

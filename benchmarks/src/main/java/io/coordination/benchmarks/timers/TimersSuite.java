@@ -205,15 +205,19 @@ public final class TimersSuite {
     }
 
     private void measureDrains(Servers servers) throws IOException, InterruptedException {
-        Drain starter = drain(servers, TimerLibrary.Starter.class);
-        Drain tasks = drain(servers, TimerLibrary.Tasks.class);
+        // The warm-up keeps the compiler from slowing only the first library
+        drain(servers, TimerLibrary.Starter.class, BACKLOG / 4);
+        drain(servers, TimerLibrary.Tasks.class, BACKLOG / 4);
+        Drain starter = drain(servers, TimerLibrary.Starter.class, BACKLOG);
+        Drain tasks = drain(servers, TimerLibrary.Tasks.class, BACKLOG);
         page.addTable(
                 Spread.formatNumber(BACKLOG) + " timers that are due at once",
                 List.of("", "handled per second", "heap before, MB", "peak heap, MB"),
                 List.of(drainRow(STARTER, starter), drainRow(DB_SCHEDULER, tasks)));
         page.addParagraph(
                 "One update makes all timers due. The heap of the whole JVM is read after a garbage collection, "
-                        + HEAP_SAMPLES + " times during the drain. Each row is measured once.");
+                        + HEAP_SAMPLES
+                        + " times during the drain. Each row is measured once, after a warm-up with a quarter of the timers.");
         goals.addLowerBound(
                 "Draining, ratio to db-scheduler", 1, Spread.of(List.of(starter.perSecond() / tasks.perSecond())));
     }
@@ -226,28 +230,28 @@ public final class TimersSuite {
                 Spread.formatNumber(drain.peakMegabytes()));
     }
 
-    private Drain drain(Servers servers, Class<?> type) throws IOException, InterruptedException {
+    private Drain drain(Servers servers, Class<?> type, int size) throws IOException, InterruptedException {
         try (Instances instances = new Instances()) {
-            Instance instance = start(servers, instances, type, "due");
+            Instance instance = start(servers, instances, type, "due" + size);
             TimerLibrary library = instance.bean(TimerLibrary.class);
             Expiries expiries = instance.bean(Expiries.class);
             double unused = runTransactions(
                     instance,
-                    BACKLOG / 100,
+                    size / 100,
                     number -> Stream.generate(this::dueTomorrow).limit(100).forEach(library::set));
             long before = Heap.usedBytes();
             long peak = before;
             instance.bean(JdbcTemplate.class).update(library.makeDueSql());
             long start = System.nanoTime();
             for (int sample = 0; sample < HEAP_SAMPLES; sample++) {
-                long calls = 1_000 + (long) sample * BACKLOG / HEAP_SAMPLES;
+                long calls = 1_000 + (long) sample * size / HEAP_SAMPLES;
                 Await.until(() -> expiries.calls.get() >= calls, calls + " timers have fired");
                 peak = Math.max(peak, Heap.usedBytes());
             }
-            Await.until(() -> expiries.calls.get() >= BACKLOG, "all timers have fired");
-            Drain drain = new Drain(BACKLOG * 1e9 / (System.nanoTime() - start), before / 1e6, peak / 1e6);
+            Await.until(() -> expiries.calls.get() >= size, "all timers have fired");
+            Drain drain = new Drain(size * 1e9 / (System.nanoTime() - start), before / 1e6, peak / 1e6);
             System.out.println(type.getSimpleName() + ": " + drain);
-            expiries.requireHandledOnce(BACKLOG);
+            expiries.requireHandledOnce(size);
             return drain;
         }
     }

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimerSchedule {
 
-    /** Later timers need no wake-up yet, because a heartbeat comes first. */
-    private static final long HORIZON_MICROS = 5_000_000;
-
     /** The pause while due timers are locked by an open transaction, or by an instance that fires them. */
     private static final long RETRY_MICROS = 50_000;
 
@@ -63,7 +60,7 @@ final class TimerSchedule {
 
     private @Nullable Duration delayUntil(long dueAt, long nanos) {
         long micros = Math.max(0, dueAt - estimateNow(nanos));
-        return micros > HORIZON_MICROS ? null : Duration.of(micros, ChronoUnit.MICROS);
+        return micros > TimerStore.HORIZON_MICROS ? null : Duration.of(micros, ChronoUnit.MICROS);
     }
 
     /** Returns how long the first timer of the last read has been due. It keeps growing while reads fail. */

@@ -18,6 +18,9 @@ public interface TimerStore {
 
     long NONE = Long.MAX_VALUE;
 
+    /** Later timers need no wake-up yet, because a heartbeat comes first. */
+    long HORIZON_MICROS = 5_000_000;
+
     /**
      * @param first the earliest due time, or {@link #NONE}
      * @param next the earliest due time after {@code now}, or {@link #NONE}
@@ -52,7 +55,7 @@ public interface TimerStore {
 
     // ---- outside the caller's transaction
 
-    /** Reads the due times from the given one on, without locking. */
+    /** Reads the due times from the given one up to the horizon, without locking. */
     DueTimes readDueTimes(long from);
 
     /**

@@ -64,4 +64,9 @@ public enum Catalog {
                 + " and " + equality.formatted("TABLE_NAME", "'" + StringUtils.unqualify(table) + "'")
                 + " and " + equality.formatted(nameColumn, "'" + name + "'");
     }
+
+    /** Returns SQL for the schema that the connection has selected, in the collation of the starter's columns. */
+    public String currentSchemaSql() {
+        return this == MYSQL ? "convert(database() using utf8mb4) collate utf8mb4_bin" : "current_schema";
+    }
 }

@@ -197,6 +197,11 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return table;
     }
 
+    /** Returns the table reference for a query that must use the index that begins with this column. */
+    default String tableReferenceBy(String table, String column) {
+        return table;
+    }
+
     /** Returns the start of a statement that deletes rows by id. */
     default String deleteByIdPrefix(String table) {
         return "delete from " + table;
@@ -437,10 +442,6 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
     }
 
     // ---- tenants
-
-    default String currentSchema() {
-        return "current_schema";
-    }
 
     /** Returns a query for a text that differs between servers, or null if only the URL identifies a database. */
     default @Nullable String serverIdentityQuery() {

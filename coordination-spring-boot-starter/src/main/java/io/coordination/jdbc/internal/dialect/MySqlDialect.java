@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.util.StringUtils;
 
 /**
  * The dialect for MariaDB and MySQL. Writes cannot return rows, but can return a single number through
@@ -217,9 +218,17 @@ record MySqlDialect() implements Dialect {
         return table + " force index (primary)";
     }
 
+    /** An index without a name is called like its first column. */
+    @Override
+    public String tableReferenceBy(String table, String column) {
+        return table + " force index (" + column + ")";
+    }
+
+    /** MySQL ignores {@code force index} in a delete, and obeys the hint. Only MariaDB executes the other comments. */
     @Override
     public String deleteByIdPrefix(String table) {
-        return "delete " + table + " from " + tableReferenceById(table);
+        return "delete /*+ index(" + StringUtils.unqualify(table) + " primary) */ /*M! " + table + " */ from " + table
+                + " /*M! force index (primary) */";
     }
 
     @Override
@@ -284,11 +293,6 @@ record MySqlDialect() implements Dialect {
                 // With useAffectedRows, the driver returns nothing if the row already had this number
                 || (mark.operator().equals("<=")
                         && lockHighWaterMark(jdbc, mark).contains(mark.number()));
-    }
-
-    @Override
-    public String currentSchema() {
-        return "convert(database() using utf8mb4) collate utf8mb4_bin";
     }
 
     /** The upper bits of {@code uuid_short} are the server's id and the time of its start. */

@@ -85,9 +85,9 @@ public final class TableLocation {
                 jdbc.urlHash(),
                 serverOf(jdbc, dialect),
                 qualified.substring(0, qualified.length() - table.length()),
-                dialect.isSupported()
-                        ? Objects.toString(jdbc.queryForObject("select " + dialect.currentSchema(), String.class), "")
-                        : "");
+                jdbc.catalog()
+                        .map(catalog -> jdbc.queryForObject("select " + catalog.currentSchemaSql(), String.class))
+                        .orElse(""));
     }
 
     /** Finds the tables ahead of the first caller, who may hold the last connection of the pool. */
@@ -96,9 +96,10 @@ public final class TableLocation {
     }
 
     /** Returns SQL for the schema that a caller's connection has selected, which is empty without a tenant. */
-    public Sql tenantSql() {
-        Place known = place.get();
-        return new Sql("coalesce(nullif(" + known.dialect().currentSchema() + ", ?), '')", known.defaultSchema());
+    public Sql tenantSql(Session caller) {
+        return new Sql(
+                "coalesce(nullif(" + caller.catalog().orElseThrow().currentSchemaSql() + ", ?), '')",
+                place.get().defaultSchema());
     }
 
     /** Whether {@link #findPrefix} finds the tables. */

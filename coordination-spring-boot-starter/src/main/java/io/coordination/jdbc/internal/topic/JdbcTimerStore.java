@@ -125,7 +125,8 @@ public final class JdbcTimerStore implements TimerStore {
         BiFunction<Session, String, List<StoredTimer>> query = (jdbc, prefix) -> jdbc.dialect()
                 .query(
                         jdbc,
-                        selectSql(jdbc.dialect(), prefix).add(jdbc.dialect().in("id", ids)),
+                        selectSql(jdbc.dialect(), jdbc.dialect().tableReferenceById(prefix + tables.timer))
+                                .add(jdbc.dialect().in("id", ids)),
                         JdbcTimerStore::mapTimer);
         Optional<List<StoredTimer>> inTransaction = transaction.isActive()
                 ? transaction.runInside(
@@ -167,9 +168,13 @@ public final class JdbcTimerStore implements TimerStore {
                 .get(0);
     }
 
+    /** Without the horizon, the search would pass the dead rows of all timers that have been cancelled. */
     private Sql firstDueTimeSql(Dialect dialect, Sql bound) {
-        return new Sql("coalesce((select due_at from " + tables.timer + " where scope_id = ? and due_at ", tables.scope)
+        return new Sql(
+                        "coalesce((select due_at from " + byDueTime(dialect) + " where scope_id = ? and due_at ",
+                        tables.scope)
                 .add(bound)
+                .add(" and due_at < (select " + dialect.now() + " + " + HORIZON_MICROS + ")")
                 .add(" order by scope_id, due_at" + dialect.limit(1) + "), " + NONE + ")");
     }
 
@@ -181,14 +186,18 @@ public final class JdbcTimerStore implements TimerStore {
     @Override
     public List<StoredTimer> list(int maximum) {
         return query(
-                dialect -> selectSql(dialect, "")
+                dialect -> selectSql(dialect, byDueTime(dialect))
                         .add("scope_id = ? order by scope_id, due_at, stamp" + dialect.limit(maximum), tables.scope),
                 JdbcTimerStore::mapTimer);
     }
 
-    private Sql selectSql(Dialect dialect, String prefix) {
-        return new Sql("select concat(id, stamp), topic, timer_id, due_at, due_at - " + dialect.now() + " from "
-                + prefix + tables.timer + " where ");
+    private String byDueTime(Dialect dialect) {
+        return dialect.tableReferenceBy(tables.timer, "scope_id");
+    }
+
+    private static Sql selectSql(Dialect dialect, String table) {
+        return new Sql("select concat(id, stamp), topic, timer_id, due_at, due_at - " + dialect.now() + " from " + table
+                + " where ");
     }
 
     private static StoredTimer mapTimer(ResultSet row, int index) throws SQLException {

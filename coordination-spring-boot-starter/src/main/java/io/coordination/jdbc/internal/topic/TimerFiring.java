@@ -50,7 +50,8 @@ record TimerFiring(DurableTables tables, OutboxWriter outbox) {
     private Sql lockDueSql(Dialect dialect, long from) {
         String now = "(select " + dialect.now() + ")";
         return new Sql(
-                "select id, topic, payload, headers, " + now + " - due_at from " + tables.timer
+                "select id, topic, payload, headers, " + now + " - due_at from "
+                        + dialect.tableReferenceBy(tables.timer, "scope_id")
                         + " where scope_id = ? and due_at >= ? and due_at <= " + now
                         + " order by scope_id, due_at, stamp" + dialect.limit(BATCH_SIZE)
                         + dialect.forUpdateSkipLocked(),

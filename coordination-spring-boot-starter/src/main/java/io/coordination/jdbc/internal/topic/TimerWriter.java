@@ -67,7 +67,7 @@ final class TimerWriter {
 
     private static boolean cancel(Row row) {
         Dialect dialect = row.jdbc.dialect();
-        Sql delete = new Sql("delete from " + row.table);
+        Sql delete = new Sql(dialect.deleteByIdPrefix(row.table));
         boolean existed = row.insertOrChange(new Sql("'', '', '', ?", TimerStore.NONE), delete);
         if (!existed) {
             // Without the stamp, an old snapshot would also find the timer that has fired, and fail
@@ -116,7 +116,7 @@ final class TimerWriter {
             this.table = tables.location.requirePrefix(jdbc, describeRefusal(name)) + tables.timer;
             this.id = tables.id(name.topic(), name.id());
             // The id of a state's timeout is random, so it cannot belong to two tenants
-            this.tenant = name.isStateTimeout() ? new Sql("''") : tables.location.tenantSql();
+            this.tenant = name.isStateTimeout() ? new Sql("''") : tables.location.tenantSql(jdbc);
         }
 
         /** Returns whether the row existed. */

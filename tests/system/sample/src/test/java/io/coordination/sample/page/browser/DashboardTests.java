@@ -7,8 +7,11 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.timer.Timers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,6 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.springframework.cache.CacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests the layout of the Actuator page while every table contains rows with long keys. */
 class DashboardTests {
@@ -63,6 +70,11 @@ class DashboardTests {
         shop.instance(2).getBean(CacheManager.class).getCache(LONG_KEY);
         shop.instance(1).getBean(CacheManager.class).getCache(LONG_KEY).clear();
         shop.instance(1).getBean(CrossInstanceSynchronizer.class).publish("invoices", LONG_KEY);
+        setTimer(LONG_KEY);
+    }
+
+    private static void setTimer(String id) {
+        shop.instance(2).getBean(Timers.class).publishAfter("reminders", id, id, Duration.ofHours(1));
     }
 
     @AfterAll
@@ -75,6 +87,7 @@ class DashboardTests {
         page.open(shop.instance(1));
         page.awaitText("problems", "has been held by web-2.*2 callers.*is stuck.*stored dead letter.*1 dead letter");
         page.awaitText("permits", "2 of 2 1");
+        page.awaitText("timers", LONG_KEY + " reminders .* in \\d+ min");
     }
 
     @AfterEach
@@ -85,6 +98,48 @@ class DashboardTests {
     @Test
     void cachesShowEvictionsAndClears() {
         page.awaitText("caches", "web-1 1 0 0 requested: 1.*web-2 0 1 0 requested: 1");
+    }
+
+    @Test
+    void timerIsFoundFiredAndCancelled() {
+        Timers timers = shop.instance(2).getBean(Timers.class);
+        setTimer("seat 17");
+        page.find("#timer-id").sendKeys("seat 17");
+        page.awaitText("timers", "Actions seat 17 reminders");
+        page.find("#live").click();
+        setTimer("seat 17");
+        page.clickAndConfirm("timers");
+        page.awaitText("outcome", "cancelled or replaced");
+
+        page.clickAndConfirm("timers");
+        page.awaitText("timers", "No pending timer has this id");
+        page.awaitText("durableListeners", "reminders\\D+1 ");
+
+        setTimer("seat 17");
+        page.awaitText("timers", "seat 17");
+        page.clickAndConfirm("timers button +");
+        page.awaitText("outcome", "The timer is cancelled");
+        assertThat(timers.cancel("reminders", "seat 17")).isFalse();
+    }
+
+    @Test
+    void timerThatCannotFireIsReportedAsLate() {
+        ApplicationContext instance = shop.instance(2);
+
+        TransactionTemplate transaction = new TransactionTemplate(instance.getBean(PlatformTransactionManager.class));
+        transaction.executeWithoutResult(status -> {
+            // With this row locked, no instance fires
+            instance.getBean(JdbcTemplate.class)
+                    .queryForList("select 1 from coordination_outbox_cursor where kind = 'TIMERS' for update");
+            CompletableFuture.runAsync(() -> instance.getBean(Timers.class)
+                            .publishAt("reminders", "seat 18", "", Instant.now().minusSeconds(600)))
+                    .join();
+
+            page.awaitText("problems", "A timer of the topic \"reminders\" is due, but has not fired");
+            page.awaitText("timers", "seat 18 reminders .* 1\\d min late");
+            assertThat(instance.getBean(Timers.class).cancel("reminders", "seat 18"))
+                    .isTrue();
+        });
     }
 
     @Test
@@ -106,7 +161,7 @@ class DashboardTests {
         page.executeScript("document.querySelectorAll('details').forEach((details) => { details.open = true; })");
 
         assertThat(page.findAll("main table"))
-                .hasSize(12)
+                .hasSize(13)
                 .allSatisfy(table -> assertThat(table.getAriaRole()).isEqualTo("table"));
         assertThat(page.executeScript(FIND_CLIPPED_ELEMENTS)).isEqualTo(List.of());
     }
@@ -131,7 +186,7 @@ class DashboardTests {
     @Test
     void navigationLinksToEachSection() {
         assertThat(page.text("navigation"))
-                .matches("Overview Problems ?\\d+ Locks Jobs Operations Messages Caches Instances Events");
+                .matches("Overview Problems ?\\d+ Locks Jobs Operations Messages Timers Caches Instances Events");
 
         page.find("a[href='#messages-section']").sendKeys(Keys.ENTER);
         assertThat(page.executeScript("return document.querySelector(':target h2').textContent"))
