@@ -90,6 +90,10 @@ final class LocalTopics {
 
     /** Like {@link #add}, after {@link #registerReceivers} and before the links open. */
     void addBeforeStart(String topic) {
+        if (isStarted) {
+            throw new IllegalStateException("The topic \"" + topic
+                    + "\" cannot get a listener after the start. Define its state definition with a @Bean method.");
+        }
         add(topic);
         if (!needsReceivers) {
             needsReceivers = true;

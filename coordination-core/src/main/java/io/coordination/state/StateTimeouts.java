@@ -5,8 +5,10 @@ import io.coordination.state.internal.StateTimeout;
 import io.coordination.state.internal.StateTimers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The timeouts of one definition. The write that enters a state sets one timer for each of its durations, and the write
@@ -66,8 +68,12 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
     }
 
     private List<Duration> durationsIn(StoredState stay) {
-        S state = definition.stateNames().find(stay.state(), stay.transition());
+        S state = stateOf(stay);
         return state == null ? List.of() : definition.timeoutsIn(state);
+    }
+
+    private @Nullable S stateOf(StoredState stay) {
+        return definition.stateNames().find(stay.state(), stay.transition());
     }
 
     /** False for an initial state that was never started, because the id of its change has no random part. */
@@ -83,7 +89,7 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
                     + " own states, define a ContextPropagator. If the state was deleted, discard the dead letter.");
         }
         List<Duration> remaining = durationsIn(stay).stream()
-                .filter(duration -> duration.compareTo(timeout.previous()) > 0)
+                .filter(duration -> duration.compareTo(timeout.previous()) > 0 || alwaysLeaves(stay, duration))
                 .toList();
         if (remaining.isEmpty()) {
             throw new SharedStateException(subject + " after " + timeout.elapsed() + " is not in the definition of this"
@@ -92,6 +98,14 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
         return remaining.stream()
                 .filter(duration -> duration.compareTo(timeout.elapsed()) <= 0)
                 .toList();
+    }
+
+    /** Such a timeout cannot have run yet, even if a new version has moved it before one that has. */
+    private boolean alwaysLeaves(StoredState stay, Duration duration) {
+        return definition.transitionsFrom(Objects.requireNonNull(stateOf(stay))).stream()
+                .anyMatch(transition -> duration.equals(transition.after())
+                        && transition.conditions().isEmpty()
+                        && !transition.isInternal());
     }
 
     /** This definition may have longer durations than the one that has set the timers. */

@@ -5,6 +5,7 @@ import io.coordination.causal.Publishing;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.autoconfigure.internal.binding.EnvironmentVariables;
 import io.coordination.spring.autoconfigure.internal.binding.NamedSection;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
@@ -27,6 +28,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -46,7 +48,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * Auto-configuration for the outbox of durable messages, which is stored in the database that the application's
  * transactions use.
  */
-@AutoConfiguration(afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4})
+@AutoConfiguration(
+        after = CoordinationMessagesAutoConfiguration.class,
+        afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4})
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
 @Conditional({SingleDataSourceCondition.class, JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class})
 @ConditionalOnMissingBean(Outbox.class)
@@ -106,7 +110,8 @@ public final class JdbcOutboxAutoConfiguration {
         static final class HasOwnTopic {}
 
         /** Whether a definition has timeouts is known only when its bean has been created. */
-        @ConditionalOnBean(StateDefinition.class)
+        @ConditionalOnBean(value = StateDefinition.class, name = "coordinationSynchronizer")
+        @ConditionalOnSingleCandidate(DistributedLockManager.class)
         static final class MayHaveStateTimeouts {}
     }
 

@@ -70,7 +70,8 @@ public final class TimersAutoConfiguration {
                             .registerTimeouts(definition);
                 }
             }
-            if (beans.getDependentBeans(TIMERS_BEAN).length > 0) {
+            if (beans.getDependentBeans(TIMERS_BEAN).length > 0
+                    && beans.getBean(TIMERS_BEAN) instanceof DurableTimers) {
                 beans.getBean(TimerSetup.class).requireAtStartup(() -> {});
             }
         };
