@@ -14,7 +14,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** One application with timers and state timeouts for each database, which the tests of a class share. */
+/** One application for each database, which the tests of a class share. */
 final class TimerShops implements AfterAllCallback {
 
     static final String TOPIC = "expiry";

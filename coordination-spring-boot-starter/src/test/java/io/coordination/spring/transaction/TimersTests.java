@@ -327,6 +327,20 @@ class TimersTests {
     }
 
     @Test
+    void actionOfAStalePageMissesATimerThatWasReplaced() {
+        use(Server.H2);
+        TimerService service = shop.bean(TimerService.class);
+        set("seat", HOUR);
+        String handle = service.search("seat").get(0).handle();
+
+        set("seat", HOUR);
+
+        assertThat(service.fireNow(handle)).isFalse();
+        assertThat(service.store.delete(handle)).isFalse();
+        assertThat(timers.cancel(TOPIC, "seat")).isTrue();
+    }
+
+    @Test
     void firesAfterAFailoverHasLostTheMark() {
         use(Server.H2);
         assertThat(shop.outside.update("delete from coordination_outbox_cursor where kind = 'TIMERS'"))

@@ -75,7 +75,6 @@ final class BusyShop implements AutoCloseable {
                         "coordination.page.actions=true",
                         "coordination.page.slow=3s",
                         "coordination.operations.durable.retry-backoff=15m",
-                        "coordination.messages.topics.reminders.publish=durable",
                         "coordination.messages.topics.refunds.publish=durable")
                 .run("--spring.application.version=2.4.1");
     }

@@ -3,6 +3,7 @@ package io.coordination.sample.page.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
@@ -11,7 +12,9 @@ import io.coordination.timer.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,9 +60,19 @@ class DashboardTests {
 
     private final ActuatorPage page = new ActuatorPage();
 
+    static class Reminders {
+
+        static final Queue<String> SENT = new ConcurrentLinkedQueue<>();
+
+        @CausalListener(topic = "reminders", oncePerApplication = true)
+        public void send(String seat) {
+            SENT.add(seat);
+        }
+    }
+
     @BeforeAll
     static void startShop() {
-        shop = new BusyShop();
+        shop = new BusyShop(Reminders.class);
         shop.holdOrderLock(LONG_KEY);
         LockOptions shortWait = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(3));
         assertThatExceptionOfType(LockNotAcquiredException.class)
@@ -106,14 +119,10 @@ class DashboardTests {
         setTimer("seat 17");
         page.find("#timer-id").sendKeys("seat 17");
         page.awaitText("timers", "Actions seat 17 reminders");
-        page.find("#live").click();
-        setTimer("seat 17");
-        page.clickAndConfirm("timers");
-        page.awaitText("outcome", "cancelled or replaced");
 
         page.clickAndConfirm("timers");
         page.awaitText("timers", "No pending timer has this id");
-        page.awaitText("durableListeners", "reminders\\D+1 ");
+        ActuatorPage.awaitPage().untilAsserted(() -> assertThat(Reminders.SENT).containsExactly("seat 17"));
 
         setTimer("seat 17");
         page.awaitText("timers", "seat 17");
