@@ -1,7 +1,6 @@
 package io.coordination.causal;
 
 import io.coordination.Transactions;
-import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
 import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.causal.internal.MessageLog;
 import io.coordination.channel.Body;

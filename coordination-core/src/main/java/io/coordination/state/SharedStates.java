@@ -187,7 +187,9 @@ public final class SharedStates {
         }
         // An internal transition writes no state, but its actions must not be committed if the state was left meanwhile
         if (!shared.lockUnchanged()) {
-            throw new SharedStateException(shared.name() + " has changed during its timeout, which is rolled back.");
+            throw new SharedStateException(
+                    shared.name() + " has changed during its timeout, which is rolled back. If an action of the timeout"
+                            + " changes the state, declare a transition with a guard instead.");
         }
         timeouts.onStayed(timeout, shared.stored());
     }

@@ -1,6 +1,5 @@
 package io.coordination.state;
 
-import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

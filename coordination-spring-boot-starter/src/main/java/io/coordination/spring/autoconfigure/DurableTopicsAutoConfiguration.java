@@ -104,8 +104,8 @@ public final class DurableTopicsAutoConfiguration {
             ObjectProvider<DeadLetters> deadLetters,
             Environment environment) {
         MessageProperties messages = properties.messages();
+        // Creates the tables if that bean is lazy
         initializer.ifAvailable(Objects::requireNonNull);
-
         AtomicReference<@Nullable String> headersProblem = new AtomicReference<>();
         DurableContext context = new DurableContext(
                 instance.id(),
@@ -172,7 +172,7 @@ public final class DurableTopicsAutoConfiguration {
 
     private static Optional<String> checkTables(
             JdbcDurableStore durableStore, DataSources databases, Consumer<String> onHeadersProblem) {
-        databases.initializer(databases.forApplication()).requireCreated(databases.tables(Feature.TOPICS));
+        databases.requireCreated(Feature.TOPICS);
 
         Optional<String> problem = durableStore.findProblem();
         problem.ifPresent(reason -> log.warn(

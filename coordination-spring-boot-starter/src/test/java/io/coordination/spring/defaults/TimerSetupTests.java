@@ -5,21 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.annotation.CausalListener;
+import io.coordination.jdbc.JdbcOutbox;
+import io.coordination.jdbc.OutboxTable;
+import io.coordination.state.SharedStateException;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateDefinition;
 import io.coordination.timer.Timers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Tests when an application with the defaults v2 needs the table of timers, and which of its instances fire them. */
 @Timeout(120)
@@ -83,6 +94,40 @@ class TimerSetupTests {
         });
     }
 
+    static class OwnOutbox {
+
+        @Bean
+        DataSource first(@Value("${url}") String url) {
+            return new DriverManagerDataSource(url);
+        }
+
+        @Bean
+        DataSource second() {
+            return new DriverManagerDataSource("jdbc:h2:mem:");
+        }
+
+        @Bean
+        JdbcOutbox outbox(DataSource first) {
+            return new JdbcOutbox(first, new OutboxTable(OutboxTable.DEFAULT_NAME, ""));
+        }
+    }
+
+    @Test
+    void timersFollowTheApplicationsOwnOutbox() {
+        applications.start("H2", List.of(Worker.class)).close();
+        var context = applications.start(
+                "NONE",
+                List.of(OwnOutbox.class, Seller.class),
+                "url=" + applications.url("H2"),
+                "coordination.store=local",
+                "coordination.messages.topics.expiry.publish=durable");
+
+        context.getBean(Timers.class).publishAfter("expiry", "1", "A1", Duration.ZERO);
+
+        eventually(() -> assertThat(applications.jdbc("H2").queryForList("select id from coordination_outbox_log"))
+                .hasSize(1));
+    }
+
     @Test
     void missingTableFailsOnlyAnApplicationThatUsesTimers() {
         applications.start("H2", List.of(Worker.class)).close();
@@ -103,6 +148,40 @@ class TimerSetupTests {
         assertThatThrownBy(() -> applications.start(
                         "H2", List.of(Door.class, Applications.Redis.class), "coordination.store=redis"))
                 .hasMessageContaining("not in the application's database");
+    }
+
+    static class LateDatabase extends DelegatingDataSource {
+
+        volatile boolean isAvailable;
+
+        LateDatabase(@Value("${spring.datasource.url}") String url) {
+            super(new DriverManagerDataSource(url));
+        }
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            if (!isAvailable) {
+                throw new SQLTransientConnectionException("The database is starting.");
+            }
+            return super.getConnection();
+        }
+    }
+
+    @Test
+    void timeoutsWorkOnceTheDatabaseIsAvailable() {
+        var context = applications.start(
+                "H2", List.of(Door.class, Seller.class, LateDatabase.class), "coordination.store=local");
+        StateDefinition<?, ?> door = context.getBean(StateDefinition.class);
+
+        context.getBean(LateDatabase.class).isAvailable = true;
+
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsInstanceOf(SharedStateException.class)
+                .until(() -> context.getBean(SharedStates.class)
+                        .start(door, "1")
+                        .state()
+                        .equals("shut"));
     }
 
     @Test

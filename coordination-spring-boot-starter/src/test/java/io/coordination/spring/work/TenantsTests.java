@@ -14,7 +14,6 @@ import io.coordination.jdbc.MariaDb;
 import io.coordination.jdbc.MySql;
 import io.coordination.jdbc.Postgres;
 import io.coordination.jdbc.StoreSource;
-import io.coordination.operation.OperationSurroundings.Scope;
 import io.coordination.operation.RollbackContext;
 import io.coordination.spring.work.Deployments.Calls;
 import io.coordination.spring.work.Deployments.Instance;

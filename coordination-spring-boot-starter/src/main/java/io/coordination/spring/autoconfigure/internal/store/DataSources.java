@@ -177,6 +177,11 @@ public final class DataSources implements AutoCloseable {
         return isOnDemand ? BorrowedConnections.ofStore(dataSource) : BorrowedConnections.ofCaller(dataSource);
     }
 
+    /** See {@link TableInitializer#requireCreated}. */
+    public void requireCreated(Feature feature) {
+        initializers.values().forEach(initializer -> initializer.requireCreated(tables(feature)));
+    }
+
     public boolean mayCreateTables(DataSource dataSource) {
         SchemaInitialization mode = jdbc.initializeSchema();
         return mode == SchemaInitialization.ALWAYS || (mode == SchemaInitialization.EMBEDDED && isEmbedded(dataSource));

@@ -4,7 +4,6 @@ import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.OncePerApplication;
 import io.coordination.spring.autoconfigure.internal.messages.MessageSubscribers;
-import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.internal.StateTimeout;
@@ -31,8 +30,7 @@ public record StateTimersFactory(ListableBeanFactory beans, SharedStateStore sta
                 Subscriber.of(topic, String.class, new Listener(handler)).withOptions(OncePerApplication.DEFAULTS);
         TimerSetup setup = beans.getBean(TimerSetup.class);
         TimerService service = setup.service();
-        JdbcStateTimers timers = new JdbcStateTimers(
-                topic, service, states, beans.getBean(DataSources.class).forApplication());
+        JdbcStateTimers timers = new JdbcStateTimers(topic, service, states, setup.dataSource());
         setup.requireAtStartup(() -> timers.writeAtomically(() -> true));
         if (beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null) {
             throw new IllegalStateException("The timeouts of \"" + name + "\" need a transaction manager for the"

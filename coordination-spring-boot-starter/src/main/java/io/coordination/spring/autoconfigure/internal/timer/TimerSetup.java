@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure.internal.timer;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
@@ -42,11 +43,16 @@ final class TimerSetup {
         return found;
     }
 
+    /** Returns the data source of the outbox, which the application may have defined itself. */
+    DataSource dataSource() {
+        return beans.getBean(JdbcDurableStore.class).connections().dataSource();
+    }
+
     /** Creates and checks the tables, and then runs a further check. Fails only if the database responds. */
     void requireAtStartup(Runnable check) {
         TimerService found = service();
         DataSources databases = beans.getBean(DataSources.class);
-        DataSource dataSource = databases.forApplication();
+        DataSource dataSource = dataSource();
         if (!beans.containsBean("coordinationDurableTablesInitializer")) {
             databases.createTables(Feature.OUTBOX, dataSource);
             databases.createTables(Feature.TOPICS, dataSource);

@@ -84,11 +84,11 @@ public final class TimersAutoConfiguration {
         @Bean
         TimerService coordinationTimerService(
                 JdbcDurableStore store, DurableTopics topics, DataSources databases, LocalInstance instance) {
-            boolean mayCreateTable = databases.mayCreateTables(databases.forApplication());
+
             TimerStore timers = store.timers(() -> {
                 // Not on the pool, whose connections the first callers may all hold
                 try (TableInitializer initializer = new TableInitializer(store.connections(), () -> {}, List.of())) {
-                    if (mayCreateTable) {
+                    if (databases.mayCreateTables(store.connections().dataSource())) {
                         initializer.create(databases.tables(Feature.TIMER));
                     }
                 }

@@ -155,7 +155,7 @@ class DashboardTests {
     void chartsAndContendedLocksCoverAllInstances() {
         page.awaitText("chart-waiters", "Waiters 3 now");
         page.awaitText("chart-queued", "Queued operations 2 now");
-        page.awaitText("contendedLocks", "order " + LONG_KEY + " [\\d.]+ s 3 .* 1");
+        page.awaitText("contendedLocks", "order " + LONG_KEY + " [\\d.]+ (s|min) 3 .* 1");
 
         assertThat(page.findAll("#charts svg"))
                 .hasSize(6)
@@ -205,7 +205,8 @@ class DashboardTests {
     @Test
     void eventReportedByAllInstancesIsShownOnce() {
         page.awaitText(
-                "events", "bookkeeper failed to handle a message of invoices[^.]*\\. [\\d.]+ m?s ago all instances");
+                "events",
+                "bookkeeper failed to handle a message of invoices[^.]*\\. [\\d.]+ (ms|s|min) ago all instances");
 
         assertThat(page.text("events")).containsOnlyOnce("bookkeeper");
     }
