@@ -3,9 +3,13 @@ package io.coordination.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.jdbc.ScriptGenerator;
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.jdbc.internal.schema.TableChange.AddColumn;
 import io.coordination.jdbc.internal.schema.TableChange.AddIndex;
+import io.coordination.jdbc.internal.schema.TableInitializer;
+import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.schema.TableUpgrade;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,6 +90,10 @@ class TableChangesTests {
     }
 
     private static void initializeSchema(Database database) throws SQLException {
+        try (var initializer =
+                new TableInitializer(BorrowedConnections.ofCaller(database.dataSource()), () -> {}, List.of())) {
+            initializer.create(new TableSet(Feature.TIMER, Feature.TIMER.defaultName));
+        }
         try (Connection connection = database.dataSource().getConnection()) {
             new TableUpgrade(CHANGES, UnaryOperator.identity()).run(connection);
         }
