@@ -25,8 +25,8 @@ export function start(redraw) {
 /** Draws the held, awaited and released locks of all instances. Returns the keys of the locked seats. */
 export function draw(instances, ready) {
   const reports = instances.map(({ report }) => report).filter(Boolean);
-  // The instance cards already show the leader, and the token of its lock is the term
-  const locks = activeLocks(reports).filter(({ name }) => name !== 'leader');
+  // The instance cards already show what these two locks say: which instance leads, and which ones run
+  const locks = activeLocks(reports).filter(({ name }) => name !== 'leader' && name !== 'coordination-outbox');
   enable(byId('hold'), ready && !pending);
   drawHeld(locks);
   drawHistory(reports.flatMap(({ history }) => history).sort((one, other) => ended(other) - ended(one)));
