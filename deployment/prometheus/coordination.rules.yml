@@ -1,4 +1,4 @@
-# Alerts for the coordination starter. The annotation "runbook" links each alert to its section in docs/operating.md.
+# Alerts for the coordination starter. The annotation "runbook" links each alert to its section in docs/production/runbook.md.
 #
 # All instances of one application must have the same label "job". Scrape at least once a minute.
 # "critical": something is failing now. "warning": something needs cleanup, or is about to fail.
@@ -16,7 +16,7 @@ groups:
           description: >-
             Check "coordination" in /actuator/health of the instance. Usually too few voters are up, or the database or Redis is unreachable.
             Locks work again without a restart once the store is back.
-          runbook: docs/operating.md#coordinationlocksunavailable
+          runbook: docs/production/runbook.md#coordinationlocksunavailable
 
       - alert: CoordinationLockStuck
         # Without links between the instances, followers wait for the lock of the leader all the time.
@@ -31,7 +31,7 @@ groups:
           description: >-
             /actuator/coordinationpage shows the holder and its thread. Take a thread dump of that instance. The lease expires after its
             maximum hold.
-          runbook: docs/operating.md#coordinationlockstuck
+          runbook: docs/production/runbook.md#coordinationlockstuck
 
       - alert: CoordinationLeaseLost
         expr: sum by (job, instance, name) (increase(coordination_lock_lost_total[10m])) > 0
@@ -42,7 +42,7 @@ groups:
           description: >-
             The history in /actuator/coordination?name={{ $labels.name }} has the reason: "expired" (renewal failed), "maximum-hold" (the work took too
             long), "taken" or "revoked". Check the data that the holder wrote, unless its writes check the fencing token.
-          runbook: docs/operating.md#coordinationleaselost
+          runbook: docs/production/runbook.md#coordinationleaselost
 
       - alert: CoordinationLockContended
         # The mean wait of recent callers. The minimum of 10 acquisitions leaves out stuck and rarely used locks.
@@ -58,7 +58,7 @@ groups:
           description: >-
             Shorten the work under the lock, use a finer key, or raise its permits. If the lock is meant to throttle its callers, exclude its
             name in this rule.
-          runbook: docs/operating.md#coordinationlockcontended
+          runbook: docs/production/runbook.md#coordinationlockcontended
 
       - alert: CoordinationDeadlock
         expr: sum by (job, name) (increase(coordination_lock_deadlocks_total[10m])) > 0
@@ -69,7 +69,7 @@ groups:
           description: >-
             The warning in the log shows which threads held and requested which locks. Acquire these locks in one call, or in the same order
             everywhere.
-          runbook: docs/operating.md#coordinationdeadlock
+          runbook: docs/production/runbook.md#coordinationdeadlock
 
       - alert: CoordinationPermitsDiffer
         # Different limits are expected during a rolling update.
@@ -82,7 +82,7 @@ groups:
           description: >-
             Finish the rolling update, or give all instances the same setting. If the code passes different limits on purpose, exclude the
             name in this rule.
-          runbook: docs/operating.md#coordinationpermitsdiffer
+          runbook: docs/production/runbook.md#coordinationpermitsdiffer
 
       - alert: CoordinationStoreOverloaded
         expr: |
@@ -96,7 +96,7 @@ groups:
           description: >-
             Leases may be lost next. Check the load and the latency of the store, and the network. coordination_store_waiting shows the queued
             requests.
-          runbook: docs/operating.md#coordinationstoreoverloaded
+          runbook: docs/production/runbook.md#coordinationstoreoverloaded
 
   - name: coordination-operations
     rules:
@@ -111,7 +111,7 @@ groups:
           description: >-
             The section "operations" of /actuator/coordination shows the running operations and their durations. Speed up the slow ones, or
             raise coordination.operations.concurrency. A longer queue only helps with bursts.
-          runbook: docs/operating.md#coordinationqueuefull
+          runbook: docs/production/runbook.md#coordinationqueuefull
 
       - alert: CoordinationOperationsExpired
         expr: sum by (job, instance, executor) (increase(coordination_operation_unstarted_total{outcome="expired"}[10m])) > 0
@@ -122,7 +122,7 @@ groups:
           description: >-
             "times" in the section "operations" of /actuator/coordination shows the slow operations. Raise
             coordination.operations.concurrency, use a finer key, or raise the queue timeout.
-          runbook: docs/operating.md#coordinationoperationsexpired
+          runbook: docs/production/runbook.md#coordinationoperationsexpired
 
       - alert: CoordinationOperationsStalled
         expr: sum by (job, instance, executor) (increase(coordination_operation_stalled_total[5m])) > 0
@@ -133,7 +133,7 @@ groups:
           description: >-
             The section "operations" of /actuator/coordination lists the running operations and their threads. Take a thread dump. They
             usually wait for a lock, a connection, another service, or an operation that is queued behind them.
-          runbook: docs/operating.md#coordinationoperationsstalled
+          runbook: docs/production/runbook.md#coordinationoperationsstalled
 
       - alert: CoordinationOperationAbandoned
         expr: max by (job, instance, executor) (coordination_operation_abandoned) > 0
@@ -145,7 +145,7 @@ groups:
           description: >-
             Its code ignores the interrupt. The section "operations" of /actuator/coordination names its thread, and a thread dump shows where
             it hangs. If it never returns, restart the instance.
-          runbook: docs/operating.md#coordinationoperationabandoned
+          runbook: docs/production/runbook.md#coordinationoperationabandoned
 
       - alert: CoordinationRollbackFailed
         # The meter appears with the first rollback. increase() misses that first value, so "unless" adds it.
@@ -164,7 +164,7 @@ groups:
           description: >-
             The log of the instance has the id and the exception. Fix the cause. The rollback of a durable operation is retried automatically.
             Retry any other rollback on /actuator/coordinationpage, or undo the work manually.
-          runbook: docs/operating.md#coordinationrollbackfailed
+          runbook: docs/production/runbook.md#coordinationrollbackfailed
 
       - alert: CoordinationRollbackStuck
         # All instances report the same figures. Unknown operations count as stuck, and have their own alert.
@@ -177,7 +177,7 @@ groups:
           description: >-
             /actuator/coordinationpage shows each operation with its problem. Fix the cause, then retry the rollback. Or undo the work
             manually, and mark the operation as resolved.
-          runbook: docs/operating.md#coordinationrollbackstuck
+          runbook: docs/production/runbook.md#coordinationrollbackstuck
 
       - alert: CoordinationOperationUnknown
         # In a rolling update, an old instance may see an operation that only a new one can undo.
@@ -190,7 +190,7 @@ groups:
           description: >-
             /actuator/coordinationpage lists them. Start a version that has their rollback, or add their names to formerNames. Or undo the
             work manually, and mark them as resolved.
-          runbook: docs/operating.md#coordinationoperationunknown
+          runbook: docs/production/runbook.md#coordinationoperationunknown
 
       - alert: CoordinationTablesUnreadable
         # These gauges are NaN while the database does not respond. NaN is the only value that is not equal to itself.
@@ -205,7 +205,7 @@ groups:
           description: >-
             "problem" in the section "durableOperations" or "durable" of /actuator/coordination has the reason. Check the database, its
             connections and its tables. Until then, this instance cannot report stuck rollbacks, backlogs or dead letters.
-          runbook: docs/operating.md#coordinationtablesunreadable
+          runbook: docs/production/runbook.md#coordinationtablesunreadable
 
   - name: coordination-jobs
     rules:
@@ -220,7 +220,7 @@ groups:
           description: >-
             A tick was missed, or a run has exceeded its maximum hold. /actuator/coordinationpage shows the job and its history, and can run
             it now. Check the store, the lock of the job, and whether the scheduler has a free thread.
-          runbook: docs/operating.md#coordinationjoboverdue
+          runbook: docs/production/runbook.md#coordinationjoboverdue
 
       - alert: CoordinationJobFailing
         # An instance that has lost the store keeps an old count. It sees the job as overdue, and is left out.
@@ -233,7 +233,7 @@ groups:
           description: >-
             /actuator/coordinationpage shows the instance and the exception of each run. The log of that instance has the stack trace. Fix the
             cause, then run the job on the page, or wait for its next tick.
-          runbook: docs/operating.md#coordinationjobfailing
+          runbook: docs/production/runbook.md#coordinationjobfailing
 
   - name: coordination-messages
     rules:
@@ -250,7 +250,7 @@ groups:
           description: >-
             "deadLetters" in the section "messages" of /actuator/coordination has the message and the exception. Fix the cause, then redeliver
             the message.
-          runbook: docs/operating.md#coordinationmessagenothandled
+          runbook: docs/production/runbook.md#coordinationmessagenothandled
 
       - alert: CoordinationDeadLettersStored
         # All instances report the same figures, so the rule takes the maximum and not the sum.
@@ -261,7 +261,7 @@ groups:
           summary: 'The listener "{{ $labels.listener }}" of {{ $labels.job }} has {{ $value }} stored dead letters of the topic "{{ $labels.topic }}"'
           description: >-
             They stay until an operator redelivers or discards them. /actuator/coordinationpage shows the messages and their failures.
-          runbook: docs/operating.md#coordinationdeadlettersstored
+          runbook: docs/production/runbook.md#coordinationdeadlettersstored
 
       - alert: CoordinationTimersLate
         expr: min by (job) (coordination_timers_overdue_seconds) > 30
@@ -273,7 +273,7 @@ groups:
           description: >-
             The dashboard lists the late timers. If it is one, look for an open transaction that has set or cancelled it. If there are many,
             check the database and the logs.
-          runbook: docs/operating.md#coordinationtimerslate
+          runbook: docs/production/runbook.md#coordinationtimerslate
 
       - alert: CoordinationBacklogOld
         expr: max by (job, topic, listener) (coordination_messages_backlog_age_seconds) > 300
@@ -285,7 +285,7 @@ groups:
           description: >-
             The section "durable" of /actuator/coordination names the instances that have the listener. If there is none, start one, or retire
             the listener. Otherwise the listener fails, hangs or is too slow.
-          runbook: docs/operating.md#coordinationbacklogold
+          runbook: docs/production/runbook.md#coordinationbacklogold
 
       - alert: CoordinationMessagesSkipped
         # An instance that has just started skips earlier messages. That is expected.
@@ -299,7 +299,7 @@ groups:
           description: >-
             "skipped" in the section "messages" of /actuator/coordination names the sender and the messages. Data that this instance builds
             from messages, such as caches, may be stale. Reload it, or restart the instance.
-          runbook: docs/operating.md#coordinationmessagesskipped
+          runbook: docs/production/runbook.md#coordinationmessagesskipped
 
       - alert: CoordinationMessagesHeldBack
         expr: max by (job, instance) (max_over_time(coordination_messages_held_back_longest_seconds[5m])) > 10
@@ -310,7 +310,7 @@ groups:
           description: >-
             "heldBack" in the section "messages" of /actuator/coordination names the missing message and its sender. Check the links to that
             instance.
-          runbook: docs/operating.md#coordinationmessagesheldback
+          runbook: docs/production/runbook.md#coordinationmessagesheldback
 
       - alert: CoordinationMessagesRefused
         expr: sum by (job, instance) (increase(coordination_messages_refused_total{reason="no_room"}[5m])) > 0
@@ -321,7 +321,7 @@ groups:
           description: >-
             coordination_messages_behind shows which instance is lagging. On that instance, "subscribers" in the section "messages" of
             /actuator/coordination shows which listener is slow or fails.
-          runbook: docs/operating.md#coordinationmessagesrefused
+          runbook: docs/production/runbook.md#coordinationmessagesrefused
 
   - name: coordination-election
     rules:
@@ -335,7 +335,7 @@ groups:
           description: >-
             The section "elections" of /actuator/coordination shows the candidates and the result of the last election. An election needs the
             store: a majority of the voters, the database or Redis.
-          runbook: docs/operating.md#coordinationnoleader
+          runbook: docs/production/runbook.md#coordinationnoleader
 
   - name: coordination-peers
     rules:
@@ -353,7 +353,7 @@ groups:
           description: >-
             If it is down, start it, because the failure of another voter may stop all locks. If it is running, read "problem" in the section
             "peers" of /actuator/coordination on the other instances.
-          runbook: docs/operating.md#coordinationpeergone
+          runbook: docs/production/runbook.md#coordinationpeergone
 
       - alert: CoordinationCopyUnreachable
         expr: count by (job, node) (coordination_peers_unreachable > 0)
@@ -365,7 +365,7 @@ groups:
           description: >-
             These instances share locks, but have no link for messages. The log and the health of the other instances have the reason. Check
             coordination.peers.secret, the certificates, the network, and that the store can relay messages.
-          runbook: docs/operating.md#coordinationcopyunreachable
+          runbook: docs/production/runbook.md#coordinationcopyunreachable
 
       - alert: CoordinationPeerSuspected
         expr: avg_over_time(coordination_peers_members{state="suspected"}[15m]) > 0.1
@@ -377,7 +377,7 @@ groups:
           description: >-
             If several instances report this, the instance that they suspect is pausing: check its garbage collection, its CPU limit and its
             host. If only one instance reports it, check that instance and its network.
-          runbook: docs/operating.md#coordinationpeersuspected
+          runbook: docs/production/runbook.md#coordinationpeersuspected
 
       - alert: CoordinationVoteMissing
         expr: coordination_peers_vote{state!="ready"} == 1
@@ -389,7 +389,7 @@ groups:
           description: >-
             "superseded": a newer instance has the same node id, so stop one of the two. "recovering": the voter has just started, or its host
             was suspended. That ends shortly after coordination.peers.grant, so check whether it happens repeatedly.
-          runbook: docs/operating.md#coordinationvotemissing
+          runbook: docs/production/runbook.md#coordinationvotemissing
 
       - alert: CoordinationLinksRefused
         expr: sum by (job, instance, cause) (increase(coordination_peers_refused_total[5m])) > 0
@@ -401,4 +401,4 @@ groups:
           description: >-
             The log of the instance names the remote address and the reason. It is either an instance with different settings (secret,
             cluster, node id, clock), or an unrelated client.
-          runbook: docs/operating.md#coordinationlinksrefused
+          runbook: docs/production/runbook.md#coordinationlinksrefused

@@ -13,7 +13,7 @@
     <artifactId>coordination-tutorial</artifactId>
 
     <name>Coordination: system test of the tutorial</name>
-    <description>Compiles and runs each step of docs/tutorial.md</description>
+    <description>Compiles and runs each step of docs/start/tutorial.md</description>
 
     <properties>
         <skipTests>false</skipTests>

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that each public type of the published modules is either listed in docs/api.md or marked as internal. */
+/** Verifies that each public type of the published modules is either listed in docs/reference/api.md or marked as internal. */
 class PublicApiTests {
 
     private static final List<String> MODULES =
@@ -36,7 +36,7 @@ class PublicApiTests {
     private static final Pattern TAG_AND_ANNOTATION = Pattern.compile("\\* @hidden\\s+\\*/\\s+@Internal\\b");
 
     private static final Set<String> LISTED = PACKAGE_ROW
-            .matcher(read(Path.of("../docs/api.md")))
+            .matcher(read(Path.of("../docs/reference/api.md")))
             .results()
             .flatMap(row -> Stream.of(row.group(2).split("`, `")).map(name -> row.group(1) + "." + name))
             .collect(Collectors.toSet());
@@ -50,7 +50,7 @@ class PublicApiTests {
         assertNoProblems(topLevelTypes()
                 .filter(type -> !isInternal(type) && !LISTED.contains(type.getName()))
                 .map(type -> type.getName() + " is public, but is neither internal nor part of the API. Move it to an"
-                        + " `internal` package, or list it in docs/api.md if applications need it."));
+                        + " `internal` package, or list it in docs/reference/api.md if applications need it."));
     }
 
     @Test
@@ -62,7 +62,7 @@ class PublicApiTests {
 
         assertNoProblems(LISTED.stream()
                 .filter(name -> !api.contains(name))
-                .map(name -> name + " is listed in docs/api.md, so it must exist, be public, and not be internal."));
+                .map(name -> name + " is listed in docs/reference/api.md, so it must exist, be public, and not be internal."));
     }
 
     @Test

@@ -1,6 +1,6 @@
 /**
  * Links between instances, using STOMP 1.2 over WebSocket. Start reading at {@code StompTransport}. The wire format is
- * described in {@code docs/wire.md}.
+ * described in {@code docs/internals/wire.md}.
  */
 @NullMarked
 package io.coordination.stomp;

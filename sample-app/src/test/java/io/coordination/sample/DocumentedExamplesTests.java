@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that each example in docs/testing.md is part of a real test. */
+/** Checks that each example in docs/guides/testing.md is part of a real test. */
 class DocumentedExamplesTests {
 
     private static final Path ROOT = Path.of("..");
@@ -28,7 +28,7 @@ class DocumentedExamplesTests {
                 .map(DocumentedExamplesTests::withoutWhitespace)
                 .reduce("", String::concat);
 
-        List<String> examples = EXAMPLE.matcher(read(ROOT.resolve("docs/testing.md")))
+        List<String> examples = EXAMPLE.matcher(read(ROOT.resolve("docs/guides/testing.md")))
                 .results()
                 .map(example -> example.group(1))
                 .toList();

@@ -6,7 +6,7 @@ import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
 
-/** A message between the caches of two instances. {@code docs/wire.md} describes the format. */
+/** A message between the caches of two instances. {@code docs/internals/wire.md} describes the format. */
 sealed interface CacheMessage {
 
     int NOTICE = 0;

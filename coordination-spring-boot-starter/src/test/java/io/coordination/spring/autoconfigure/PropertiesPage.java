@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import tools.jackson.databind.JsonNode;
 
-/** Generates the page {@code docs/properties.md} from the configuration metadata. */
+/** Generates the page {@code docs/reference/properties.md} from the configuration metadata. */
 final class PropertiesPage {
 
     private static final String PREAMBLE = """
@@ -60,19 +60,19 @@ final class PropertiesPage {
     private static Map<String, String> headings() {
         Map<String, String> headings = new LinkedHashMap<>();
         headings.put("coordination", "This instance");
-        headings.put("coordination.locks", "Locks\n\nSee [locks](locks.md#settings).");
+        headings.put("coordination.locks", "Locks\n\nSee [locks](../guides/locks.md#settings).");
         headings.put(
                 "coordination.peers",
-                "Other instances\n\nSee [instances](instances.md), [voters](stores.md#a-majority-of-instances).");
-        headings.put("coordination.jdbc", "Database\n\nSee [stores.md](stores.md#database).");
-        headings.put("coordination.redis", "Redis\n\nSee [stores.md](stores.md#redis).");
-        headings.put("coordination.jobs", "Jobs\n\nSee [jobs.md](jobs.md).");
-        headings.put("coordination.caches", "Caches\n\nSee [caches.md](caches.md).");
-        headings.put("coordination.operations", "Operations\n\nSee [operations.md](operations.md).");
-        headings.put("coordination.messages", "Messages\n\nSee [messages.md](messages.md).");
-        headings.put("coordination.election", "Elections\n\nSee [election.md](election.md).");
-        headings.put("coordination.websocket", "Browsers\n\nSee [browsers.md](browsers.md).");
-        headings.put("coordination.page", "The page\n\nSee [page.md](page.md).");
+                "Other instances\n\nSee [instances](../production/network.md), [voters](../production/stores.md#a-majority-of-instances).");
+        headings.put("coordination.jdbc", "Database\n\nSee [stores.md](../production/stores.md#database).");
+        headings.put("coordination.redis", "Redis\n\nSee [stores.md](../production/stores.md#redis).");
+        headings.put("coordination.jobs", "Jobs\n\nSee [jobs.md](../guides/jobs.md).");
+        headings.put("coordination.caches", "Caches\n\nSee [caches.md](../guides/caches.md).");
+        headings.put("coordination.operations", "Operations\n\nSee [operations.md](../guides/operations.md).");
+        headings.put("coordination.messages", "Messages\n\nSee [messages.md](../guides/messages.md).");
+        headings.put("coordination.election", "Elections\n\nSee [election.md](../guides/election.md).");
+        headings.put("coordination.websocket", "Browsers\n\nSee [browsers.md](../guides/browsers.md).");
+        headings.put("coordination.page", "The page\n\nSee [page.md](../production/dashboard.md).");
         headings.put("management", "Actuator");
         return headings;
     }

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 
 class PropertiesPageTests {
 
-    private static final Path PAGE = Path.of("../docs/properties.md");
+    private static final Path PAGE = Path.of("../docs/reference/properties.md");
 
-    private static final String REGENERATION_HINT = "docs/properties.md does not match the Javadoc of the properties."
+    private static final String REGENERATION_HINT = "docs/reference/properties.md does not match the Javadoc of the properties."
             + " To regenerate it: mvn -pl coordination-spring-boot-starter -am test"
             + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false -Dproperties.page=write";
 

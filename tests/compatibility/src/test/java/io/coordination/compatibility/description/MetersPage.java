@@ -21,7 +21,7 @@ final class MetersPage {
     private MetersPage() {}
 
     static void assertListsExactlyExistingMeters(List<Meter.Id> meters) throws IOException {
-        String page = Files.readString(Path.of("../../docs/meters.md"));
+        String page = Files.readString(Path.of("../../docs/reference/meters.md"));
         String code = readMeterSources();
         List<String> documentedNames = new ArrayList<>(List.of("coordination.operation"));
         List<String> notInCode = new ArrayList<>();

@@ -53,7 +53,7 @@ class MigrationToolsTests {
     @Test
     void configurationMatchesTheManual() throws IOException {
         List<String> examples = Pattern.compile("(?s)```yaml\n(.*?)```")
-                .matcher(Files.readString(Path.of("../../../docs/tables.md")))
+                .matcher(Files.readString(Path.of("../../../docs/production/tables.md")))
                 .results()
                 .map(example -> example.group(1))
                 .toList();

@@ -20,7 +20,7 @@ record Step(List<Change> changes, List<Command> commands) {
 
     record Command(String script, String output) {}
 
-    private static final Path PAGE = Path.of("../../../docs/tutorial.md");
+    private static final Path PAGE = Path.of("../../../docs/start/tutorial.md");
     private static final Pattern CODE = Pattern.compile("```(?:java|xml|yaml|sql)\n");
     private static final Pattern CHANGE =
             Pattern.compile("\n(Create|Replace|Append to) `([^`]+)`:\n\n```\\w+\n([^`]+)```\n");

@@ -1,4 +1,4 @@
-/** Tests that follow {@code docs/tutorial.md} using real processes. */
+/** Tests that follow {@code docs/start/tutorial.md} using real processes. */
 @NullMarked
 package io.coordination.tutorial;
 

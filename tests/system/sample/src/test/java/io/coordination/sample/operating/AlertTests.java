@@ -40,7 +40,7 @@ class AlertTests {
         assertThat(DeploymentFiles.alerts())
                 .allSatisfy(alert -> assertThat(
                                 alert.path("annotations").path("runbook").asString())
-                        .isEqualTo("docs/operating.md#"
+                        .isEqualTo("docs/production/runbook.md#"
                                 + alert.path("alert").asString().toLowerCase(Locale.ROOT)));
     }
 

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class DeploymentFiles {
 
     static final Path FOLDER = Path.of("../../..", "deployment");
-    static final Path GUIDE = Path.of("../../..", "docs", "operating.md");
+    static final Path GUIDE = Path.of("../../..", "docs", "production", "runbook.md");
 
     private static final JsonMapper JSON = new JsonMapper();
 
