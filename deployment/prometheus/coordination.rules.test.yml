@@ -511,7 +511,7 @@ tests:
         eval_time: 40m
         exp_samples: []
 
-  - name: a host is suspended repeatedly, a node id is used twice, and a client has the wrong secret
+  - name: a host is suspended repeatedly, an instance id is used twice, and a client has the wrong secret
     interval: 15s
     input_series:
       - series: 'coordination_peers_vote{job="shop", instance="shop-0", state="recovering"}'

@@ -232,7 +232,7 @@ groups:
           summary: 'The scheduled job {{ $labels.name }} of {{ $labels.job }} has failed {{ $value }} times in a row'
           description: >-
             /actuator/coordinationpage shows the instance and the exception of each run. The log of that instance has the stack trace. Fix the
-            cause, then run the job on the page, or wait for its next tick.
+            cause, then run the job on the dashboard, or wait for its next tick.
           runbook: docs/production/runbook.md#coordinationjobfailing
 
   - name: coordination-messages
@@ -387,7 +387,7 @@ groups:
         annotations:
           summary: 'The voter {{ $labels.instance }} of {{ $labels.job }} cannot vote: it is {{ $labels.state }}'
           description: >-
-            "superseded": a newer instance has the same node id, so stop one of the two. "recovering": the voter has just started, or its host
+            "superseded": a newer instance has the same instance id, so stop one of the two. "recovering": the voter has just started, or its host
             was suspended. That ends shortly after coordination.peers.grant, so check whether it happens repeatedly.
           runbook: docs/production/runbook.md#coordinationvotemissing
 
@@ -400,5 +400,5 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.job }} keeps refusing links or their messages: {{ $labels.cause }}'
           description: >-
             The log of the instance names the remote address and the reason. It is either an instance with different settings (secret,
-            cluster, node id, clock), or an unrelated client.
+            cluster, instance id, clock), or an unrelated client.
           runbook: docs/production/runbook.md#coordinationlinksrefused
