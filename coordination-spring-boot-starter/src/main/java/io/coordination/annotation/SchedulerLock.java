@@ -9,7 +9,7 @@ import org.springframework.core.annotation.AliasFor;
 
 /**
  * Runs a scheduled method once per tick (a point in its schedule), on one of the instances. The store records the last
- * tick, and runs never overlap.
+ * tick.
  *
  * <pre>{@code
  * @Scheduled(cron = "0 0 * * * *")
@@ -20,6 +20,12 @@ import org.springframework.core.annotation.AliasFor;
  * <p>Each call acquires the lock, as {@link WithLock} does, and is skipped while the lock is busy. A direct call also
  * acquires the lock, but does not count as a tick. The lease is renewed automatically while the method runs, so its
  * duration does not have to cover the execution time.
+ *
+ * <p>The lease ends after {@link #maximumHold()}, which defaults to 365 days with {@code coordination.defaults=v2} and
+ * to 10 minutes otherwise. The method then keeps running, but its transactions no longer commit.
+ *
+ * <p>Runs do not overlap, with three exceptions: the running instance pauses for longer than the lease; it cannot reach
+ * the store for that long, while other instances can; or the run exceeds a maximum hold other than 10 minutes.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -43,7 +49,8 @@ public @interface SchedulerLock {
 
     /**
      * {@return how many missed ticks are caught up, with one run each; at most 1,000} The most recent ticks are used,
-     * so 1 means a single run after any outage. Any value, including 0, overrides {@code coordination.jobs.run-missed-tick}.
+     * so 1 means a single run after any outage. Any value, including 0, overrides
+     * {@code coordination.jobs.run-missed-tick}.
      */
     int catchUp() default 0;
 
@@ -55,7 +62,11 @@ public @interface SchedulerLock {
     @AliasFor(annotation = WithLock.class)
     String lease() default "";
 
-    /** {@return an alias for {@link WithLock#maximumHold()}} */
+    /**
+     * {@return an alias for {@link WithLock#maximumHold()}} Defaults to {@code coordination.jobs.maximum-hold}, or to
+     * {@code coordination.locks.maximum-hold} if that is not set. A run that exceeds it counts as crashed, so the next
+     * run may begin. With exactly 10 minutes, whether set or by default, the next run waits for the method to return.
+     */
     @AliasFor(annotation = WithLock.class)
     String maximumHold() default "";
 
