@@ -92,7 +92,7 @@ final class LocalTopics {
     void addBeforeStart(String topic) {
         if (isStarted) {
             throw new IllegalStateException("The topic \"" + topic
-                    + "\" cannot get a listener after the start. Define its state definition with a @Bean method.");
+                    + "\" cannot get a listener after startup. Define its state definition with a @Bean method.");
         }
         add(topic);
         if (!needsReceivers) {

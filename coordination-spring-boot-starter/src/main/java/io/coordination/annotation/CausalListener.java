@@ -49,12 +49,15 @@ public @interface CausalListener {
     String topic() default "";
 
     /**
-     * {@return the name of the subscriber in logs, meters and the inbox; must be unique within the application and the
+     * {@return the name of the listener in logs, meters and the inbox; must be unique within the application and the
      * same on all instances} Defaults to the bean name, a dot and the method name.
      */
     String name() default "";
 
-    /** {@return the maximum number of independent messages that are handled concurrently; 1 for sequential handling} */
+    /**
+     * {@return the maximum number of independent messages that are handled concurrently; 1 for sequential handling} On a
+     * durable topic, it applies only with {@link #oncePerApplication()}.
+     */
     int concurrency() default 1;
 
     /** {@return the maximum number of delivery attempts before a message becomes a dead letter} Unless it is written out, {@code coordination.messages.attempts} applies. */

@@ -32,7 +32,7 @@ class CitedTestsTests {
         String allSources = String.join("\n", sources.values());
         List<String> missing = new ArrayList<>();
         int referenceCount = 0;
-        List<Path> pages = new ArrayList<>(findFiles(PROJECT.resolve("docs"), ".md"));
+        List<Path> pages = new ArrayList<>(Manual.pages());
         pages.add(PROJECT.resolve("CONTRIBUTING.md"));
         for (Path page : pages) {
             Matcher reference = TEST_REFERENCE.matcher(Files.readString(page));

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A fenced code block on a documentation page. Blocks preceded by {@code <!-- fragment -->} are excluded.
@@ -20,21 +19,19 @@ import java.util.stream.Stream;
  */
 record Example(String page, long line, String language, String text) {
 
-    private static final Path PROJECT = Path.of("..");
-
     private static final Pattern CODE_BLOCK =
             Pattern.compile("^(<!-- fragment -->\n)?```(\\w+)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
 
     static List<Example> findAll(String language) throws IOException {
         List<Example> examples = new ArrayList<>();
-        for (Path page : listPages()) {
+        for (Path page : Manual.pages()) {
             String text = Files.readString(page);
             Matcher codeBlock = CODE_BLOCK.matcher(text);
             while (codeBlock.find()) {
                 if (codeBlock.group(1) == null && codeBlock.group(2).equals(language)) {
                     long precedingLines =
                             text.substring(0, codeBlock.start(3)).lines().count();
-                    String path = PROJECT.relativize(page).toString();
+                    String path = Manual.PROJECT.relativize(page).toString();
                     examples.add(new Example(path, precedingLines + 1, language, codeBlock.group(3)));
                 }
             }
@@ -43,19 +40,10 @@ record Example(String page, long line, String language, String text) {
         return examples;
     }
 
-    private static List<Path> listPages() throws IOException {
-        try (Stream<Path> docs = Files.list(PROJECT.resolve("docs"))) {
-            return Stream.concat(Stream.of(PROJECT.resolve("README.md")), docs)
-                    .filter(page -> page.toString().endsWith(".md"))
-                    .sorted()
-                    .toList();
-        }
-    }
-
-    /** Converts the file name to camel case: {@code durable-messages.md} becomes {@code DurableMessages}. */
+    /** Converts the path to camel case: {@code docs/guides/locks.md} becomes {@code DocsGuidesLocks}. */
     String pageTitle() {
-        String file = page.substring(page.lastIndexOf('/') + 1, page.lastIndexOf('.'));
-        return Pattern.compile("(?:^|-)(\\w)")
+        String file = page.substring(0, page.lastIndexOf('.'));
+        return Pattern.compile("(?:^|[/-])(\\w)")
                 .matcher(file)
                 .replaceAll(initial -> initial.group(1).toUpperCase(Locale.ROOT));
     }

@@ -76,7 +76,7 @@ class ExamplesTests {
                     .withClassLoader(loader)
                     .withUserConfiguration(type, ExampleFixture.Shop.class, Application.class)
                     .withPropertyValues(
-                            "coordination.store=jdbc",
+                            "coordination.defaults=v2",
                             "coordination.peers.enabled=false",
                             "coordination.election.groups.expiry.priority=0",
                             "coordination.messages.topics.sales.publish=durable",

@@ -18,7 +18,19 @@ class LinksTests {
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]+))?\\)");
 
     @ParameterizedTest
-    @ValueSource(strings = {"..", "../docs", "../benchmarks", "../sample-app"})
+    @ValueSource(
+            strings = {
+                "..",
+                "../docs",
+                "../docs/start",
+                "../docs/guides",
+                "../docs/integrations",
+                "../docs/production",
+                "../docs/reference",
+                "../docs/internals",
+                "../benchmarks",
+                "../sample-app"
+            })
     void everyLinkTargetExists(Path folder) throws IOException {
         List<String> brokenLinks = new ArrayList<>();
         int linkCount = 0;

@@ -30,7 +30,8 @@ import org.springframework.validation.Validator;
  *
  * @param nodeId Unique name of this instance. Defaults to the host name, with a number appended for additional
  *     instances with that host name.
- * @param store Store that grants leases: a majority of peers.members, a database, Redis, or this JVM. With auto, the members if any are listed, else the database, else Redis. Defaults to the members if any are listed, and to this JVM otherwise.
+ * @param store Store that grants leases: a majority of the voters, a database, Redis, or this JVM. With auto, the
+ *     voters if any are listed, else the database, else Redis. With the defaults v1 and no voters, this JVM.
  * @param peers Settings for the other instances.
  * @param locks Lock settings.
  * @param operations Operation settings.
@@ -209,9 +210,9 @@ public record CoordinationProperties(
     /**
      * Settings for the other instances and the links to them.
      *
-     * @param enabled Whether this instance links with other instances. If disabled, it ignores listed members and does
+     * @param enabled Whether this instance links with other instances. If disabled, it ignores listed voters and does
      *     not discover instances through the store.
-     * @param members Addresses of all voters by node id, such as ws://host:8090. Must be the same on all instances.
+     * @param members Addresses of all voters by instance id, such as ws://host:8090. Must be the same on all instances.
      * @param role Whether this instance votes. A voter must be a key of members. By default, an instance is a voter if
      *     it is listed there.
      * @param workers Whether non-voting instances may acquire locks.
@@ -221,11 +222,11 @@ public record CoordinationProperties(
      *     free port if there are no members.
      * @param address Network interface on which this instance listens. Defaults to all interfaces.
      * @param ssl Certificates for inbound and outbound links.
-     * @param previousMembers Node ids of the voters before a change of members. Set this while the change is rolled
+     * @param previousMembers Ids of the voters before a change of their list. Set this while the change is rolled
      *     out.
      * @param fresh Whether voters that all restart together may vote immediately. Only safe if no earlier process can
      *     still be running.
-     * @param secret Shared secret of all members, at least 16 characters long. Listed instances need either this or an
+     * @param secret Shared secret of all instances, at least 16 characters long. Listed instances need either this or an
      *     SSL bundle. Discovered instances with a secret link only with instances that have the same secret.
      * @param grant Maximum duration of a vote. Longer leases are kept alive by renewal. A restarted voter may abstain
      *     for this long.
@@ -508,7 +509,7 @@ public record CoordinationProperties(
      *     primary bean. Locks open their own connections with the bean's settings.
      * @param lockTable Table in which coordination.store=jdbc stores the holder of each lock.
      * @param fenceTable Table in which the fencing guard stores the largest token of each lock.
-     * @param inboxTable Table in which subscribers record the messages they have handled.
+     * @param inboxTable Table in which listeners record the messages they have handled.
      * @param stateTable Table of shared states.
      * @param initializeSchema When to create the tables at startup: always, in embedded databases only, or never.
      * @param application Name under which instances share locks, states, tokens and durable messages in these tables.

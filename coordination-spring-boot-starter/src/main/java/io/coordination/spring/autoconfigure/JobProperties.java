@@ -9,7 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param ownThreads Whether each run of a job gets a thread of its own, instead of one of Spring's task scheduler. Does
  *     not apply to a method that names its scheduler.
- * @param maximumHold Maximum hold of a job that does not set one. Defaults to coordination.locks.maximum-hold.
+ * @param maximumHold Maximum hold of a job that does not set one. With the defaults v1, it is
+ *     coordination.locks.maximum-hold.
  * @param runMissedTick Whether a cron job runs once, late, after an outage or a deployment has made it miss ticks. Does not apply to a job that sets catchUp.
  */
 public record JobProperties(

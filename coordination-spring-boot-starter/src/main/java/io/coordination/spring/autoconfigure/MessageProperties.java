@@ -82,13 +82,13 @@ public record MessageProperties(
     }
 
     /**
-     * How messages are delivered to the subscribers of one topic. A null value keeps the setting from the code.
+     * How messages are delivered to the listeners of one topic. A null value keeps the setting from the code.
      *
-     * @param concurrency Number of independent messages that a subscriber handles concurrently.
-     * @param attempts Number of times a message is delivered to a failing handler before it becomes a dead letter.
+     * @param concurrency Number of independent messages that a listener handles concurrently.
+     * @param attempts Number of times a message is delivered to a failing listener before it becomes a dead letter.
      * @param firstBackoff Delay after the first failure, doubled after each further failure.
      * @param longestBackoff Maximum delay after a failure.
-     * @param timeout How long a handler may take for one message before it is interrupted.
+     * @param timeout How long a listener may take for one message before it is interrupted.
      * @param publish When messages are sent: immediately, after the publishing transaction commits, or durably, which
      *     is after the commit even if the instance stops in between.
      */

@@ -30,7 +30,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param priority Default priority of an operation.
  * @param timeout Maximum time the body of an operation may take, measured from the time at which it gets an execution
  *     slot. Must not be 0 or exceed 365 days.
- * @param queueTimeout Maximum time an operation may wait for its turn. Must not be 0. Unlimited by default.
+ * @param queueTimeout Maximum time an operation may wait for its turn. Must not be 0. Unlimited with the
+ *     defaults v1.
  * @param deadline Maximum time from the submission of an operation to the end of its body. Must not be 0. Unlimited by
  *     default.
  * @param interrupt Whether cancellation interrupts the body.

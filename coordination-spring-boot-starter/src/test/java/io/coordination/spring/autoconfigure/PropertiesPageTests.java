@@ -11,9 +11,21 @@ class PropertiesPageTests {
 
     private static final Path PAGE = Path.of("../docs/reference/properties.md");
 
-    private static final String REGENERATION_HINT = "docs/reference/properties.md does not match the Javadoc of the properties."
-            + " To regenerate it: mvn -pl coordination-spring-boot-starter -am test"
-            + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false -Dproperties.page=write";
+    private static final String REGENERATION_HINT =
+            "docs/reference/properties.md does not match the Javadoc of the properties."
+                    + " To regenerate it: mvn -pl coordination-spring-boot-starter -am test"
+                    + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false -Dproperties.page=write";
+
+    @Test
+    void upgradePageComparesEveryImprovedDefault() throws IOException {
+        String page = Files.readString(PAGE.resolveSibling("upgrading.md"));
+
+        assertThat(page.substring(page.indexOf("## Defaults v1 and v2"))
+                        .lines()
+                        .filter(line -> line.startsWith("| `coordination."))
+                        .map(row -> row.replaceFirst("[^|]*\\|$", "")))
+                .containsExactlyInAnyOrderElementsOf(new PropertiesPage(new ConfigurationMetadata()).defaultsRows());
+    }
 
     @Test
     void pageMatchesConfigurationMetadata() throws IOException {

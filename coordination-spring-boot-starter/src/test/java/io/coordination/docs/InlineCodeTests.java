@@ -1,0 +1,116 @@
+package io.coordination.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.reflect.Member;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Verifies the types and members that the manual names in inline code. After a careless rename, a page names a type
+ * that exists but does not belong there. So pages for users may name only the API, and the wire format only messages.
+ */
+class InlineCodeTests {
+
+    private static final Pattern INLINE_CODE = Pattern.compile("`[^`\n]+`");
+    private static final Pattern TYPE_AND_MEMBER =
+            Pattern.compile("(?<![\\w./-])([A-Z][A-Z0-9]*[a-z][A-Za-z0-9]*)(?![\\w-])(?:\\.(?!class\\b)(\\w+))?");
+    private static final Pattern DECLARATION = Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w+)");
+
+    /** Libraries that are not on this class path, and names that stand for a type of the reader's application. */
+    private static final Set<String> UNCHECKED = Set.of();
+
+    private static final Set<String> declaredInExamples = new HashSet<>();
+    private static KnownTypes types;
+    private static String apiPage;
+
+    @BeforeAll
+    static void readTypes() throws IOException {
+        types = new KnownTypes();
+        apiPage = Files.readString(Manual.DOCS.resolve("reference/api.md"));
+        for (Example example : Example.findAll("java")) {
+            DECLARATION.matcher(example.text()).results().forEach(type -> declaredInExamples.add(type.group(1)));
+        }
+    }
+
+    @Test
+    void namedTypesAndMembersExist() throws IOException {
+        List<String> problems = new ArrayList<>();
+        for (Path page : Manual.pages()) {
+            findWrongNames(page, Manual.proseOf(page)).forEach(name -> problems.add(page + ": " + name));
+        }
+
+        assertThat(problems).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "guides/locks.md, NoSuchLease",
+        "guides/locks.md, Lease.noSuchMethod",
+        "integrations/reactive.md, DefaultTransitionContext",
+        "internals/decisions.md, DefaultTransitionContext.of",
+        "internals/wire.md, DiscoveredInstance"
+    })
+    void wrongNameIsFound(String page, String name) {
+        assertThat(findWrongNames(Manual.DOCS.resolve(page), "Use `Lease.token()` or `" + name + "`."))
+                .containsExactly(name);
+    }
+
+    private static Stream<String> findWrongNames(Path page, String prose) {
+        return INLINE_CODE
+                .matcher(prose)
+                .results()
+                .map(code -> code.group().replaceAll("\"[^\"]*\"", ""))
+                .flatMap(code -> TYPE_AND_MEMBER.matcher(code).results())
+                .filter(name -> isChecked(name.group(1)))
+                .filter(name -> types.named(name.group(1)).stream()
+                        .filter(allowedOn(page))
+                        .noneMatch(type -> name.group(2) == null || hasMember(type, name.group(2))))
+                .map(MatchResult::group)
+                .distinct();
+    }
+
+    private static boolean isChecked(String type) {
+        // CitedTestsTests finds the tests of all modules
+        return !type.endsWith("Tests") && !UNCHECKED.contains(type) && !declaredInExamples.contains(type);
+    }
+
+    private static Predicate<String> allowedOn(Path page) {
+        if (page.endsWith("internals/wire.md")) {
+            // Each message is nested in the sealed interface of its protocol
+            return type -> isForApplications(type) || type.contains("$");
+        }
+        return page.getParent().endsWith("internals") ? type -> true : InlineCodeTests::isForApplications;
+    }
+
+    private static boolean isForApplications(String type) {
+        String topLevelName = type.replaceAll(".*\\.|\\$.*", "");
+        return !type.startsWith("io.coordination.") || apiPage.contains("`" + topLevelName + "`");
+    }
+
+    private static boolean hasMember(String typeName, String member) {
+        try {
+            Class<?> type = Class.forName(typeName, false, InlineCodeTests.class.getClassLoader());
+            return types.named(member).contains(typeName + "$" + member)
+                    || Stream.<Member[]>of(type.getMethods(), type.getDeclaredMethods(), type.getDeclaredFields())
+                            .flatMap(Stream::of)
+                            .anyMatch(candidate -> candidate.getName().equals(member));
+        } catch (ClassNotFoundException | NoClassDefFoundError e) {
+            // A library has a type of the same name, and lacks an optional dependency
+            return false;
+        }
+    }
+}
