@@ -50,10 +50,23 @@ public interface DistributedLockManager extends AutoCloseable {
     Optional<Lease> tryAcquire(Resource resource, LockOptions options) throws InterruptedException;
 
     /**
+     * Like {@link #tryAcquire(Resource, LockOptions)}, using the options from {@link #optionsFor}. It waits as long as
+     * {@link #acquire(Resource)} does, unlike {@link java.util.concurrent.locks.Lock#tryLock()}.
+     */
+    default Optional<Lease> tryAcquire(Resource resource) throws InterruptedException {
+        return tryAcquire(resource, optionsFor(resource));
+    }
+
+    /**
      * Obtains a lease without blocking. Cancelling the future ends the wait; a lease that is granted afterwards is
      * released. The future completes exceptionally with {@link LockNotAcquiredException} if no lease is obtained.
      */
     CompletableFuture<Lease> acquireAsync(Resource resource, LockOptions options);
+
+    /** Like {@link #acquireAsync(Resource, LockOptions)}, using the options from {@link #optionsFor}. */
+    default CompletableFuture<Lease> acquireAsync(Resource resource) {
+        return acquireAsync(resource, optionsFor(resource));
+    }
 
     /**
      * Runs {@code body} under a lease, in a {@link LeaseFrame}, and then releases the lease like
@@ -64,6 +77,12 @@ public interface DistributedLockManager extends AutoCloseable {
      */
     <T extends @Nullable Object, X extends Exception> T call(
             Resource resource, LockOptions options, LockedBody<T, X> body) throws InterruptedException, X;
+
+    /** Like {@link #call(Resource, LockOptions, LockedBody)}, using the options from {@link #optionsFor}. */
+    default <T extends @Nullable Object, X extends Exception> T call(Resource resource, LockedBody<T, X> body)
+            throws InterruptedException, X {
+        return call(resource, optionsFor(resource), body);
+    }
 
     /** Like {@link #call}, using the options from {@link #optionsFor} and returning no result. */
     default <X extends Exception> void run(Resource resource, LockedRun<X> body) throws InterruptedException, X {
@@ -86,6 +105,12 @@ public interface DistributedLockManager extends AutoCloseable {
      */
     <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body);
+
+    /** Like {@link #callAsync(Resource, LockOptions, Function)}, using the options from {@link #optionsFor}. */
+    default <T extends @Nullable Object> CompletableFuture<T> callAsync(
+            Resource resource, Function<? super Lease, ? extends CompletionStage<T>> body) {
+        return callAsync(resource, optionsFor(resource), body);
+    }
 
     /**
      * Obtains leases on all resources, or on none, within one deadline. The returned lease represents all of them; see
@@ -131,6 +156,12 @@ public interface DistributedLockManager extends AutoCloseable {
         } finally {
             lease.closeAndWait();
         }
+    }
+
+    /** Like {@link #callAll(LockSet, LockedBody)}, using the options from {@link #optionsFor} for each resource. */
+    default <T extends @Nullable Object, X extends Exception> T callAll(
+            Collection<Resource> resources, LockedBody<T, X> body) throws InterruptedException, X {
+        return callAll(LockSet.of(resources, this::optionsFor), body);
     }
 
     /** Like {@link #callAll}, but returns no result. */

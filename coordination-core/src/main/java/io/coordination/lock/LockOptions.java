@@ -107,7 +107,11 @@ public record LockOptions(
         this(lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, 1);
     }
 
-    /** {@return the defaults: lease 30 s, renewed; wait 30 s; hold at most 10 minutes; report a loss} */
+    /**
+     * {@return the fixed defaults: lease 30 s, renewed; wait 30 s; hold at most 10 minutes; report a loss; not fenced}
+     * No property changes them, not even {@code coordination.defaults}. To change one of the configured options, start
+     * from {@link DistributedLockManager#optionsFor}.
+     */
     public static LockOptions defaults() {
         return DEFAULTS;
     }

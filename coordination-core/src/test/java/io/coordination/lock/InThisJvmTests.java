@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -198,6 +199,32 @@ class InThisJvmTests {
                 .build()) {
             assertThat(configuredManager.optionsFor(Resource.named("other"))).isEqualTo(LockOptions.defaults());
             awaitLoss(configuredManager.acquire(SEAT));
+        }
+    }
+
+    @Test
+    void overloadsUseTheOptionsOfTheName() throws Exception {
+        try (DistributedLockManager manager = new LockManagerBuilder()
+                .defaultOptions(LockOptions.defaults().withWaitAtMost(LockOptions.LONGEST))
+                .namedOptions(java.util.Map.of("seat", NO_WAIT))
+                .build()) {
+            List<Callable<Resource>> calls = List.of(
+                    () -> manager.call(SEAT, Lease::resource),
+                    () -> manager.callAll(List.of(SEAT), Lease::resource),
+                    () -> manager.callAsync(SEAT, lease -> CompletableFuture.completedFuture(lease.resource()))
+                            .get(),
+                    () -> manager.acquireAsync(SEAT).get().resource());
+
+            Lease held = manager.tryAcquire(SEAT).orElseThrow();
+            assertThat(manager.tryAcquire(SEAT)).isEmpty();
+            for (Callable<Resource> call : calls) {
+                assertThatThrownBy(call::call).hasStackTraceContaining(LockNotAcquiredException.class.getName());
+            }
+
+            held.closeAndWait();
+            for (Callable<Resource> call : calls) {
+                assertThat(call.call()).isEqualTo(SEAT);
+            }
         }
     }
 
