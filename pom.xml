@@ -22,6 +22,7 @@
         <module>coordination-core</module>
         <module>coordination-test</module>
         <module>coordination-spring-boot-starter</module>
+        <module>coordination-bom</module>
         <module>sample-app</module>
         <module>tests</module>
         <module>benchmarks</module>
@@ -93,7 +94,9 @@
         <nullaway.version>0.14.3</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
+        <central-publishing-maven-plugin.version>0.12.0</central-publishing-maven-plugin.version>
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
+        <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
         <japicmp-maven-plugin.version>0.27.0</japicmp-maven-plugin.version>
         <kotlin-maven-plugin.version>2.3.21</kotlin-maven-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
@@ -101,6 +104,7 @@
         <maven-dependency-plugin.version>3.9.0</maven-dependency-plugin.version>
         <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
         <maven-enforcer-plugin.version>3.6.3</maven-enforcer-plugin.version>
+        <maven-gpg-plugin.version>3.2.8</maven-gpg-plugin.version>
         <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
         <maven-jar-plugin.version>3.5.0</maven-jar-plugin.version>
         <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
@@ -687,6 +691,78 @@
                                 </goals>
                             </execution>
                         </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- Signs the artifacts of the profile "release", and uploads them to Maven Central; see CONTRIBUTING.md -->
+            <id>central</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>required-by-central</id>
+                                <inherited>false</inherited>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireActiveProfile>
+                                            <profiles>release</profiles>
+                                        </requireActiveProfile>
+                                        <requireProperty>
+                                            <property>project.url</property>
+                                            <message>pom.xml must have the url of the project. See "Release" in CONTRIBUTING.md.</message>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>project.scm.url</property>
+                                            <message>pom.xml must have an scm with a url. See "Release" in CONTRIBUTING.md.</message>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>project.scm.connection</property>
+                                            <message>pom.xml must have an scm with a connection. See "Release" in CONTRIBUTING.md.</message>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>project.developers[0].name</property>
+                                            <message>pom.xml must have a developer with a name. See "Release" in CONTRIBUTING.md.</message>
+                                        </requireProperty>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-gpg-plugin</artifactId>
+                        <version>${maven-gpg-plugin.version}</version>
+                        <configuration>
+                            <!-- Reads the key from MAVEN_GPG_KEY, and needs no gpg program -->
+                            <signer>bc</signer>
+                            <bestPractices>true</bestPractices>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <id>sign</id>
+                                <goals>
+                                    <goal>sign</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.sonatype.central</groupId>
+                        <artifactId>central-publishing-maven-plugin</artifactId>
+                        <version>${central-publishing-maven-plugin.version}</version>
+                        <extensions>true</extensions>
+                        <configuration>
+                            <!-- A release cannot be withdrawn, so a maintainer confirms it in the Central Portal -->
+                            <autoPublish>false</autoPublish>
+                        </configuration>
                     </plugin>
                 </plugins>
             </build>
