@@ -25,7 +25,7 @@ import org.springframework.core.annotation.AliasFor;
  * to 10 minutes otherwise. The method then keeps running, but its transactions no longer commit.
  *
  * <p>Runs do not overlap, with three exceptions: the running instance pauses for longer than the lease; it cannot reach
- * the store for that long, while other instances can; or the run exceeds a maximum hold other than 10 minutes.
+ * the store for that long, while other instances can; or the run exceeds a configured maximum hold.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -65,7 +65,7 @@ public @interface SchedulerLock {
     /**
      * {@return an alias for {@link WithLock#maximumHold()}} Defaults to {@code coordination.jobs.maximum-hold}, or to
      * {@code coordination.locks.maximum-hold} if that is not set. A run that exceeds it counts as crashed, so the next
-     * run may begin. With exactly 10 minutes, whether set or by default, the next run waits for the method to return.
+     * run may begin. If the job only inherits the 10 minutes of all locks, the next run waits for the method to return.
      */
     @AliasFor(annotation = WithLock.class)
     String maximumHold() default "";

@@ -151,7 +151,7 @@ public final class JobsAutoConfiguration {
                 jobs,
                 calls,
                 SingletonSupplier.of(locks::getObject)::obtain,
-                configuredLocks::jobOptions,
+                configuredLocks,
                 threads::execute,
                 properties.jobs().runMissedTick());
     }

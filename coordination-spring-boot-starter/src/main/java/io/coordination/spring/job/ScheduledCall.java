@@ -10,8 +10,6 @@ import io.coordination.job.JobTick;
 import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException.Reason;
-import io.coordination.lock.LockOptions;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -107,16 +105,6 @@ public final class ScheduledCall {
             registry.setCurrentTick(claimedTick);
         }
         return claimedTick;
-    }
-
-    /** Like the variant with limits, for a lock with the given options. */
-    public @Nullable JobTick begin(LockOptions options) {
-        Duration maximumHold = options.renew() ? options.maximumHold() : options.lease();
-        boolean isExplicit = !maximumHold.equals(LockOptions.defaults().maximumHold());
-        return begin(new HoldLimits(
-                options.minimumHold(),
-                maximumHold.compareTo(options.minimumHold()) < 0 ? options.minimumHold() : maximumHold,
-                isExplicit));
     }
 
     /** A subscription may be canceled before or during the claim. In that case, the firing ends after the claim. */

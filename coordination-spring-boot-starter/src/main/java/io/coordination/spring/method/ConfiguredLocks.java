@@ -1,6 +1,7 @@
 package io.coordination.spring.method;
 
 import io.coordination.Internal;
+import io.coordination.job.HoldLimits;
 import io.coordination.lock.LockOptions;
 import io.coordination.spring.settings.VariableNames;
 import java.time.Duration;
@@ -74,6 +75,25 @@ public record ConfiguredLocks(
     /** {@return the options for the lock of a job that has no annotation} */
     public LockOptions jobOptions(String name) {
         return resolveJobSettings(name, LockSettings.NONE).withDefaults(LockOptions.defaults());
+    }
+
+    /** {@return the limits of a job that has no annotation} */
+    public HoldLimits jobLimits(String name) {
+        return jobLimits(name, LockSettings.NONE, jobOptions(name));
+    }
+
+    /**
+     * Returns the limits of a job whose lock has the given options. A run counts as crashed at its maximum hold, unless
+     * that is only the default of ordinary locks.
+     */
+    public HoldLimits jobLimits(String name, LockSettings annotated, LockOptions options) {
+        Duration maximum = options.renew() ? options.maximumHold() : options.lease();
+        boolean isConfigured = jobMaximumHold != null
+                || ownSettings(name, annotated).maximumHold() != null
+                || !options.renew()
+                || !maximum.equals(LockOptions.defaults().maximumHold());
+        Duration minimum = options.minimumHold();
+        return new HoldLimits(minimum, maximum.compareTo(minimum) < 0 ? minimum : maximum, isConfigured);
     }
 
     /** Like {@link #resolveSettings}, without the settings for all locks. */

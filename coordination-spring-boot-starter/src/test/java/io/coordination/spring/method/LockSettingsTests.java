@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.WhenBusy;
+import io.coordination.job.HoldLimits;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.OnLost;
+import io.coordination.spring.settings.VariableNames;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,24 @@ class LockSettingsTests {
     private static final Duration ONE_SECOND = Duration.ofSeconds(1);
     private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
     private static final Duration THREE_SECONDS = Duration.ofSeconds(3);
+
+    @Test
+    void tenMinutesEndARunUnlessTheyAreOnlyTheDefault() {
+        LockOptions options = LockOptions.defaults();
+        Duration tenMinutes = options.maximumHold();
+        LockSettings hold = new LockSettings(null, null, null, null, tenMinutes, null, null, null, null, null);
+        ConfiguredLocks byName = new ConfiguredLocks(hold, Map.of("named", hold));
+        ConfiguredLocks forJobs = new ConfiguredLocks(hold, Map.of(), VariableNames.NONE, tenMinutes);
+        HoldLimits ending = new HoldLimits(Duration.ZERO, tenMinutes, true);
+
+        assertThat(byName.jobLimits("annotated", hold, options)).isEqualTo(ending);
+        assertThat(byName.jobLimits("named")).isEqualTo(ending);
+        assertThat(forJobs.jobLimits("other")).isEqualTo(ending);
+        assertThat(byName.jobLimits(
+                        "other", LockSettings.NONE, options.withRenew(false).withLease(tenMinutes)))
+                .isEqualTo(ending);
+        assertThat(byName.jobLimits("other")).isEqualTo(new HoldLimits(Duration.ZERO, tenMinutes, false));
+    }
 
     @Test
     void unsetValuesUseTheDefaults() {

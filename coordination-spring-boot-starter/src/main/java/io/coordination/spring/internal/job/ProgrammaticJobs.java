@@ -18,6 +18,7 @@ import io.coordination.spring.job.CronTimes;
 import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.job.ScheduledMethod;
+import io.coordination.spring.method.ConfiguredLocks;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.springframework.util.ClassUtils;
@@ -43,7 +43,7 @@ public final class ProgrammaticJobs implements JobScheduler {
     private final JobRegistry registry;
     private final ScheduledCalls calls;
     private final Supplier<DistributedLockManager> locks;
-    private final Function<String, LockOptions> optionsByName;
+    private final ConfiguredLocks configuredLocks;
     private final Executor threads;
     private final boolean runsMissedTicks;
     private final ReentrantLock lock = new ReentrantLock();
@@ -57,14 +57,14 @@ public final class ProgrammaticJobs implements JobScheduler {
             JobRegistry registry,
             ScheduledCalls calls,
             Supplier<DistributedLockManager> locks,
-            Function<String, LockOptions> optionsByName,
+            ConfiguredLocks configuredLocks,
             Executor threads,
             boolean runsMissedTicks) {
         this.runsMissedTicks = runsMissedTicks;
         this.registry = registry;
         this.calls = calls;
         this.locks = locks;
-        this.optionsByName = optionsByName;
+        this.configuredLocks = configuredLocks;
         this.threads = threads;
     }
 
@@ -157,7 +157,7 @@ public final class ProgrammaticJobs implements JobScheduler {
             this.task = task;
             try {
                 resource = Resource.named(definition.name());
-                options = optionsByName.apply(definition.name()).withWaitAtMost(Duration.ZERO);
+                options = configuredLocks.jobOptions(definition.name()).withWaitAtMost(Duration.ZERO);
                 schedule = toSchedule(definition.trigger());
                 settings = JobSettings.of(options.lease())
                         .withRetriesAfterCrash(definition.retriesAfterCrash())
@@ -189,7 +189,7 @@ public final class ProgrammaticJobs implements JobScheduler {
             ScheduledCall call = Objects.requireNonNull(calls.enter(definition.name()));
             Throwable failure = null;
             try {
-                if (call.begin(options) != null) {
+                if (call.begin(configuredLocks.jobLimits(definition.name())) != null) {
                     runLocked(call);
                 }
             } catch (InterruptedException | RuntimeException | Error thrown) {

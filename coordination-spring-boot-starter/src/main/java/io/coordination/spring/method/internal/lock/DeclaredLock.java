@@ -4,6 +4,7 @@ import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.annotation.WithLock;
+import io.coordination.job.HoldLimits;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.spring.method.ConfiguredLocks;
@@ -29,6 +30,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  * @param key the key expression, or null if the name identifies a single lock
  * @param isSchedulerLock whether the annotation is a {@code @SchedulerLock}
  * @param requiresFencing whether fencing is set for this lock, rather than for all locks
+ * @param jobLimits the limits of a run, if the method is a job
  */
 public record DeclaredLock(
         String name,
@@ -38,7 +40,8 @@ public record DeclaredLock(
         WhenBusy whenBusy,
         OnStoreFailure onStoreFailure,
         boolean isSchedulerLock,
-        boolean requiresFencing) {
+        boolean requiresFencing,
+        HoldLimits jobLimits) {
 
     /** Returns the resources for a call. The result is empty if the key evaluates to an empty collection. */
     List<Resource> resources(MethodInvocation invocation) {
@@ -94,18 +97,21 @@ public record DeclaredLock(
         LockSettings settings = isSchedulerLock
                 ? configuredLocks.resolveJobSettings(name, annotated)
                 : configuredLocks.resolveSettings(name, annotated);
-        LockOptions options = attributes.tryCreate(
-                "the settings of coordination.locks for \"" + name + "\": ",
-                () -> settings.withDefaults(LockOptions.defaults()));
+        LockOptions options = Objects.requireNonNullElse(
+                attributes.tryCreate(
+                        "the settings of coordination.locks for \"" + name + "\": ",
+                        () -> settings.withDefaults(LockOptions.defaults())),
+                LockOptions.defaults());
         return new DeclaredLock(
                 name,
                 hasDefaultName,
                 key,
-                Objects.requireNonNullElse(options, LockOptions.defaults()),
+                options,
                 Objects.requireNonNullElse(settings.whenBusy(), WhenBusy.FAIL),
                 Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL),
                 isSchedulerLock,
-                Boolean.TRUE.equals(configuredLocks.ownSettings(name, annotated).fenced()));
+                Boolean.TRUE.equals(configuredLocks.ownSettings(name, annotated).fenced()),
+                configuredLocks.jobLimits(name, annotated, options));
     }
 
     private static LockSettings readSettings(WithLock annotation, AnnotationAttributes attributes) {

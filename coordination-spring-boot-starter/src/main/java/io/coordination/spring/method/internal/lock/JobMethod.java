@@ -118,7 +118,7 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
 
     /** Begins a scheduled call by claiming its tick. Returns the tick, or null if the call must be skipped. */
     public @Nullable JobTick begin(ScheduledCall call) {
-        JobTick tick = call.begin(lock.options());
+        JobTick tick = call.begin(lock.jobLimits());
         if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
             throw new JobNotStartedException(MethodNames.describe(locked.method()), tick);
         }
