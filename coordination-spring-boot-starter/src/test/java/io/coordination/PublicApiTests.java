@@ -62,7 +62,8 @@ class PublicApiTests {
 
         assertNoProblems(LISTED.stream()
                 .filter(name -> !api.contains(name))
-                .map(name -> name + " is listed in docs/reference/api.md, so it must exist, be public, and not be internal."));
+                .map(name -> name
+                        + " is listed in docs/reference/api.md, so it must exist, be public, and not be internal."));
     }
 
     @Test
