@@ -3,6 +3,7 @@ package io.coordination.journal;
 import io.coordination.Internal;
 import io.coordination.journal.internal.Fingerprint;
 import io.coordination.journal.internal.Parameter;
+import io.coordination.work.internal.IncompatibleValueException;
 import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.List;

@@ -27,11 +27,16 @@ class InlineCodeTests {
 
     private static final Pattern INLINE_CODE = Pattern.compile("`[^`\n]+`");
     private static final Pattern TYPE_AND_MEMBER =
-            Pattern.compile("(?<![\\w./-])([A-Z][A-Z0-9]*[a-z][A-Za-z0-9]*)(?![\\w-])(?:\\.(?!class\\b)(\\w+))?");
+            Pattern.compile("(?<![\\w./+-])([A-Z][A-Z0-9]*[a-z][A-Za-z0-9]*)(?![\\w-])(?:\\.(?!class\\b)(\\w+))?");
     private static final Pattern DECLARATION = Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w+)");
 
-    /** Libraries that are not on this class path, and names that stand for a type of the reader's application. */
-    private static final Set<String> UNCHECKED = Set.of();
+    private static final Set<String> UNCHECKED = Set.of(
+        // Not on this class path
+        "ApplicationModuleListener", "Dispatchers.IO", "EnableRetry", "Future.state", "InterProcessMutex", "JmsTransactionManager", "LeaderLatch", "OnTransition", "RFencedLock", "RLockReactive", "RTopic", "RedisLockRegistry", "RefreshScope", "Revoker", "StateMachineBuilder",
+        // The reader's own types
+        "Billing.remind", "OrderService.ship", "Placed",
+        // Not types
+        "ClientHello", "CoordinationCopyUnreachable", "NaN", "Parallel");
 
     private static final Set<String> declaredInExamples = new HashSet<>();
     private static KnownTypes types;
@@ -62,7 +67,7 @@ class InlineCodeTests {
         "guides/locks.md, Lease.noSuchMethod",
         "integrations/reactive.md, DefaultTransitionContext",
         "internals/decisions.md, DefaultTransitionContext.of",
-        "internals/wire.md, DiscoveredInstance"
+        "internals/wire.md, StripedLockManager"
     })
     void wrongNameIsFound(String page, String name) {
         assertThat(findWrongNames(Manual.DOCS.resolve(page), "Use `Lease.token()` or `" + name + "`."))
@@ -75,7 +80,7 @@ class InlineCodeTests {
                 .results()
                 .map(code -> code.group().replaceAll("\"[^\"]*\"", ""))
                 .flatMap(code -> TYPE_AND_MEMBER.matcher(code).results())
-                .filter(name -> isChecked(name.group(1)))
+                .filter(name -> !UNCHECKED.contains(name.group()) && isChecked(name.group(1)))
                 .filter(name -> types.named(name.group(1)).stream()
                         .filter(allowedOn(page))
                         .noneMatch(type -> name.group(2) == null || hasMember(type, name.group(2))))
@@ -85,7 +90,7 @@ class InlineCodeTests {
 
     private static boolean isChecked(String type) {
         // CitedTestsTests finds the tests of all modules
-        return !type.endsWith("Tests") && !UNCHECKED.contains(type) && !declaredInExamples.contains(type);
+        return !type.endsWith("Tests") && !declaredInExamples.contains(type);
     }
 
     private static Predicate<String> allowedOn(Path page) {
