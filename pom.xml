@@ -52,7 +52,7 @@
         <hidden.types>io.coordination.causal.SyncMessage$*;io.coordination.election.ElectionMessage$*;io.coordination.lock.Effect$*;io.coordination.operation.Admission$*;io.coordination.operation.Help$*;io.coordination.operation.Nesting$*;io.coordination.operation.Step$*;io.coordination.operation.Unblocking$*;io.coordination.operation.Wait$*;io.coordination.operation.Work$*;io.coordination.spring.method.RollbackEnd$*;io.coordination.spring.method.SubscriptionLease$*;io.coordination.state.Keeper$*;io.coordination.stomp.Conversation$*;io.coordination.causal.StopNotice$*;io.coordination.deadlock.DeadlockMessage$*;io.coordination.jdbc.Dialect$*;io.coordination.journal.Attempt$*;io.coordination.operation.WaitResolution$*;io.coordination.redis.RedisDriver$*;io.coordination.spring.message.Mapper$*;io.coordination.spring.autoconfigure.ConditionalOnJson$*;io.coordination.spring.autoconfigure.ConditionalOnSetting$*;io.coordination.spring.method.ProxiedCalls$*;io.coordination.spring.method.ThreadAttachment$*</hidden.types>
 
         <!-- All their public types are @Internal, but Javadoc 17 cannot hide a package -->
-        <hidden.packages>io.coordination.deadlock:io.coordination.discovery:io.coordination.peerjob:io.coordination.tls:io.coordination.spring.job:io.coordination.spring.permits:io.coordination.spring.settings</hidden.packages>
+        <hidden.packages>io.coordination.deadlock:io.coordination.peerjob:io.coordination.tls:io.coordination.spring.job:io.coordination.spring.permits:io.coordination.spring.settings</hidden.packages>
 
         <maven.compiler.parameters>true</maven.compiler.parameters>
 
