@@ -114,6 +114,21 @@ coordination:
     grant: 2s
 
 ---
+# All instances in one JVM. The sample has no login, so the dashboard has buttons only here, where other machines
+# cannot connect. Turn them off if you change the address.
+spring:
+  config:
+    activate:
+      on-profile: "!one-instance"
+
+server:
+  address: 127.0.0.1
+
+coordination:
+  page:
+    actions: true
+
+---
 # One process for each instance. The database runs in another process: see the README.
 spring:
   config:

@@ -50,6 +50,16 @@ class ThreeInstancesTests {
     }
 
     @Test
+    void dashboardHasButtonsAndListensOnLoopback() {
+        assertThat(cluster.get("box-b", "/actuator/coordinationpage")
+                        .at("/scheduledJobs/jobs/0/action/action")
+                        .asString())
+                .isEqualTo("run-job");
+        assertThat(cluster.instance("box-b").getEnvironment().getProperty("server.address"))
+                .isEqualTo("127.0.0.1");
+    }
+
+    @Test
     void fencingTokensIncreaseAcrossInstances() {
         long seat = shows.create("Tour", 1).seats().get(0).id();
         List<Long> tokens = new ArrayList<>();
