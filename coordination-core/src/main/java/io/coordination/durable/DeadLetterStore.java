@@ -2,6 +2,7 @@ package io.coordination.durable;
 
 import io.coordination.Internal;
 import io.coordination.causal.MessageId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,21 @@ public interface DeadLetterStore {
 
     /** {@return the oldest dead letters that match the filter} */
     List<StoredDeadLetter> find(Filter filter, int maximum);
+
+    /**
+     * {@return a page of all dead letters, ordered by their time and id}
+     *
+     * @param last the end of the previous page, or {@code null} for the first page
+     */
+    default List<StoredDeadLetter> listAfter(@Nullable StoredDeadLetter last, int maximum) {
+        Comparator<StoredDeadLetter> order =
+                Comparator.comparing(StoredDeadLetter::failedAt).thenComparing(StoredDeadLetter::id);
+        return find(new Filter(null, null, null), Integer.MAX_VALUE).stream()
+                .filter(letter -> last == null || order.compare(letter, last) > 0)
+                .sorted(order)
+                .limit(maximum)
+                .toList();
+    }
 
     /**
      * Criteria for finding dead letters. A {@code null} component matches any value.

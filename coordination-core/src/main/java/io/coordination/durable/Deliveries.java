@@ -60,4 +60,9 @@ public interface Deliveries {
 
     /** Deletes the deliveries up to a position, and the keys that have no deliveries left. */
     void clear(ListenerName listener, long upTo);
+
+    /** {@return whether the delivery at this position exists; true if the store cannot tell} */
+    default boolean isPending(ListenerName listener, long position) {
+        return true;
+    }
 }

@@ -7,6 +7,7 @@ import io.coordination.causal.Outbox;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.channel.Channel;
 import io.coordination.durable.internal.TimerTopics;
+import io.coordination.durable.internal.TopicReader;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,11 @@ public final class DurableTopics {
     /** {@return the parts that timers use} */
     public TimerTopics forTimers() {
         return new TopicsForTimers(topics, outbox);
+    }
+
+    /** {@return the reader that the dashboard searches with} */
+    public TopicReader reader() {
+        return new TopicReader(topics::queryProgress, topics.context.store());
     }
 
     /** {@return the management view of all listeners and their dead letters} */

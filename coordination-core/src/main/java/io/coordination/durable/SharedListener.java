@@ -8,7 +8,9 @@ import io.coordination.causal.internal.HandlerInvocation;
 import io.coordination.durable.Dispatcher.Call;
 import io.coordination.durable.Dispatcher.Outcome;
 import io.coordination.durable.RecentProgress.NotBegunException;
+import io.coordination.durable.internal.MessageKeys;
 import io.coordination.runtime.Outage;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Stepper;
 import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
@@ -21,12 +23,15 @@ import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * A listener that runs once for the whole application. It drives a {@link Dispatcher}, and executes the polls and calls
  * that the dispatcher requests.
  */
 final class SharedListener<T> implements LogListener {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
     /** Matches a key that contains the value of a field that could not be read. */
     private static final Pattern DEFAULT_VALUE =
@@ -315,10 +320,29 @@ final class SharedListener<T> implements LogListener {
             }
             return invoker.reportFailure(entry, message.attempt(), startNanos, failure)
                     ? Outcome.FAILED
-                    : moveToDeadLetters(entry, message.attempt(), failure);
+                    : moveToDeadLetters(withKey(entry, message), message.attempt(), failure);
         }
         invoker.reportHandled(entry, startNanos);
         return Outcome.DONE;
+    }
+
+    /** The key is only displayed, so a failure to add it must not prevent the dead letter. */
+    private LogEntry withKey(LogEntry entry, ReceivedMessage<T> message) {
+        try {
+            String key = handler.key(message);
+            return key == null
+                    ? entry
+                    : new LogEntry(
+                            entry.key(),
+                            entry.position(),
+                            entry.id(),
+                            entry.payload(),
+                            entry.redelivery(),
+                            MessageKeys.addTo(entry.headers(), key));
+        } catch (RuntimeException failure) {
+            log.debug("The dead letter of {} is stored without its key.", entry.id(), failure);
+            return entry;
+        }
     }
 
     private Outcome moveToDeadLetters(LogEntry entry, int attempts, Throwable cause) {

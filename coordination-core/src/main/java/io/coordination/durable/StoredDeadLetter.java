@@ -2,8 +2,12 @@ package io.coordination.durable;
 
 import io.coordination.causal.MessageId;
 import io.coordination.channel.Body;
+import io.coordination.work.internal.Headers;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message of a durable topic that a listener has failed to handle. It stays in the database until it is redelivered
@@ -39,5 +43,30 @@ public record StoredDeadLetter(
             String error,
             Instant failedAt) {
         this(id, topic, listener, node, message, payload, attempts, error, failedAt, Map.of());
+    }
+
+    /** Ignores the library's own headers, so that a copy made with the constructor without headers can be equal. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof StoredDeadLetter letter && comparedValues().equals(letter.comparedValues());
+    }
+
+    @Override
+    public int hashCode() {
+        return comparedValues().hashCode();
+    }
+
+    private List<Object> comparedValues() {
+        return Arrays.asList(
+                id,
+                topic,
+                listener,
+                node,
+                message,
+                payload,
+                attempts,
+                error,
+                failedAt,
+                Headers.of(headers).withoutOwn());
     }
 }

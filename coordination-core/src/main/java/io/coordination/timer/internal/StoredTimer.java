@@ -1,5 +1,7 @@
 package io.coordination.timer.internal;
 
+import io.coordination.channel.Body;
+import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -9,4 +11,5 @@ import java.time.Instant;
  * @param handle identifies the timer until it is replaced or moved
  * @param dueIn negative if the timer is late
  */
-public record StoredTimer(String handle, String topic, String id, Instant dueAt, Duration dueIn) {}
+public record StoredTimer(
+        String handle, String topic, String id, Instant dueAt, Duration dueIn, Body payload, Headers headers) {}

@@ -67,6 +67,9 @@ public interface TimerStore {
     /** Returns the timers that are due first. */
     List<StoredTimer> list(int maximum);
 
+    /** Returns the timers that follow one that {@link #list} or this method has returned. */
+    List<StoredTimer> listAfter(StoredTimer last, int maximum);
+
     long count();
 
     /** Returns false if the timer has fired, or was cancelled or replaced. */

@@ -1,6 +1,7 @@
 package io.coordination.spring.actuate;
 
 import io.coordination.Internal;
+import io.coordination.spring.actuate.internal.DataFilter;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -46,13 +47,13 @@ public final class Boot3HealthIndicator implements InvocationHandler {
 
     /** {@return an instance of {@link #type()}} */
     public static Object of(Diagnosis diagnosis) {
-        return of(() -> diagnosis);
+        return of(() -> diagnosis, DataFilter.SHOW);
     }
 
     /** {@return an instance of {@link #type()} that gets a new diagnosis for each check} */
-    public static Object of(Supplier<Diagnosis> diagnoses) {
+    public static Object of(Supplier<Diagnosis> diagnoses, DataFilter filter) {
         Class<?> type = type();
-        HealthCheck check = new HealthCheck(diagnoses);
+        HealthCheck check = new HealthCheck(diagnoses, filter);
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Boot3HealthIndicator(check));
     }
 

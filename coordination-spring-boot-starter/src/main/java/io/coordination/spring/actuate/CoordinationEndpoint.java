@@ -9,6 +9,7 @@ import io.coordination.spring.actuate.CoordinationReport.HeldRow;
 import io.coordination.spring.actuate.CoordinationReport.PermitsRow;
 import io.coordination.spring.actuate.CoordinationReport.Totals;
 import io.coordination.spring.actuate.CoordinationReport.WaitingRow;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.ReportSections;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class CoordinationEndpoint {
     private final DistributedLockManager locks;
     private final LockHistory history;
     private final String defaults;
+    private final DataFilter filter;
     private final Supplier<ReportSections> sections;
 
     /** Creates an endpoint that does not report durable listeners, durable operations or jobs. */
@@ -66,6 +68,7 @@ public final class CoordinationEndpoint {
                 locks,
                 history,
                 "v1",
+                DataFilter.SHOW,
                 () -> new ReportSections(peers, operations, messages, coordinator, states, durable, journal, jobs));
     }
 
@@ -80,11 +83,13 @@ public final class CoordinationEndpoint {
             DistributedLockManager locks,
             LockHistory history,
             String defaults,
+            DataFilter filter,
             Supplier<ReportSections> sections) {
         this.node = node;
         this.locks = locks;
         this.history = history;
         this.defaults = defaults;
+        this.filter = filter;
         this.sections = sections;
     }
 
@@ -103,7 +108,7 @@ public final class CoordinationEndpoint {
         List<LockStatus> statuses = locks.locks();
         LockTotals totals = LockTotals.of(statuses);
         ReportSections used = sections.get();
-        return new CoordinationReport(
+        return filter.apply(new CoordinationReport(
                 node.id(),
                 node.scope(),
                 node.store(),
@@ -121,7 +126,7 @@ public final class CoordinationEndpoint {
                 used.durable() == null ? null : used.durable().report(name, maxRows),
                 used.journal() == null ? null : used.journal().report(name, maxRows),
                 used.jobs() == null ? null : used.jobs().report(name, maxRows),
-                defaults);
+                defaults));
     }
 
     /** Validates the {@code limit} parameter of a request and returns the maximum number of rows. */

@@ -4,6 +4,7 @@ import io.coordination.Internal;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.ThreadedLeaseStore;
+import io.coordination.spring.actuate.internal.DataFilter;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +37,14 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
     /** @hidden */
     @Internal
     public CoordinationHealthIndicator(Diagnosis diagnosis) {
-        this(() -> diagnosis);
+        this(() -> diagnosis, DataFilter.SHOW);
     }
 
     /** @hidden */
     @Internal
-    public CoordinationHealthIndicator(Supplier<Diagnosis> diagnoses) {
+    public CoordinationHealthIndicator(Supplier<Diagnosis> diagnoses, DataFilter filter) {
         super(HealthCheck.FAILURE_MESSAGE);
-        this.check = new HealthCheck(diagnoses);
+        this.check = new HealthCheck(diagnoses, filter);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.coordination.lock.EndedLease;
 import io.coordination.lock.Holder;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.PermitStatus;
+import io.coordination.spring.actuate.internal.ApplicationData;
 import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,7 +154,7 @@ public record CoordinationReport(
      */
     public record HeldRow(
             String name,
-            String key,
+            @ApplicationData String key,
             HolderRow holder,
             String token,
             String state,
@@ -183,7 +184,10 @@ public record CoordinationReport(
      * @param heldBy absent if the store does not report the holder
      */
     public record WaitingRow(
-            String name, String key, int waiting, @Nullable String heldBy) {
+            String name,
+            @ApplicationData String key,
+            int waiting,
+            @Nullable String heldBy) {
 
         static WaitingRow of(LockStatus status) {
             return new WaitingRow(
@@ -197,7 +201,7 @@ public record CoordinationReport(
      * @param permits the number of permits shared by all instances
      * @param held the number of permits held by this instance
      */
-    public record PermitsRow(String name, String key, int permits, int held, int waiting) {
+    public record PermitsRow(String name, @ApplicationData String key, int permits, int held, int waiting) {
 
         static PermitsRow of(PermitStatus status) {
             return new PermitsRow(
@@ -212,7 +216,7 @@ public record CoordinationReport(
      */
     public record EndedRow(
             String name,
-            String key,
+            @ApplicationData String key,
             HolderRow holder,
             String token,
             @IsoText Instant since,

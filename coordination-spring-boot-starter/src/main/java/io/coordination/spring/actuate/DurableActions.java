@@ -7,6 +7,7 @@ import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.DatabaseCalls;
 import java.util.HashMap;
 import java.util.List;
@@ -39,15 +40,15 @@ public final class DurableActions {
 
     private final DurableListeners listeners;
     private final ApplicationEventPublisher events;
-    private final boolean hideData;
+    private final DataFilter filter;
     private final DatabaseCalls calls;
 
     /** @param hideData whether to omit payloads and exception messages */
     public DurableActions(DurableListeners listeners, ApplicationEventPublisher events, boolean hideData) {
         this.listeners = listeners;
         this.events = events;
-        this.hideData = hideData;
-        this.calls = new DatabaseCalls(hideData, log);
+        this.filter = DataFilter.of(hideData);
+        this.calls = new DatabaseCalls(filter, log);
     }
 
     /**
@@ -74,7 +75,7 @@ public final class DurableActions {
         return calls.read(
                 () -> new StoredDeadLetters(
                         listeners.deadLetters(listener, maxRows).stream()
-                                .map(letter -> StoredDeadLetterRow.of(letter, hideData))
+                                .map(letter -> filter.apply(StoredDeadLetterRow.of(letter)))
                                 .toList(),
                         null),
                 problem -> new StoredDeadLetters(null, problem));

@@ -1,14 +1,18 @@
 package io.coordination.spring.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coordination.Internal;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
+import io.coordination.spring.actuate.internal.ApplicationData;
+import io.coordination.spring.actuate.internal.ApplicationData.Kind;
+import io.coordination.spring.actuate.internal.MessageContent;
 import io.coordination.spring.actuate.internal.ReportText;
-import io.coordination.work.internal.Headers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +83,8 @@ public record DurableReport(
      * @param failure the exception, reduced to its class if data is hidden
      * @param payload absent if data is hidden, and always absent in the {@code coordination} endpoint
      * @param headers the headers as text; absent if the payload is, or if there are none
+     * @param key the key of the message for its listener; absent if it has none, or if none was recorded
+     * @param type the name of the payload's type; absent if it has none
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StoredDeadLetterRow(
@@ -88,12 +94,14 @@ public record DurableReport(
             String message,
             String node,
             int attempts,
-            String failure,
+            @ApplicationData(Kind.FAILURE) String failure,
             @IsoText Instant at,
-            @Nullable String payload,
-            @Nullable String headers) {
+            @ApplicationData(Kind.CONTENT) @Nullable String payload,
+            @ApplicationData(Kind.CONTENT) @Nullable String headers,
+            @ApplicationData @Nullable String key,
+            @Nullable String type) {
 
-        /** Creates a row without headers. */
+        /** Creates a row without headers, key and type. */
         public StoredDeadLetterRow(
                 String id,
                 String subscriber,
@@ -104,11 +112,13 @@ public record DurableReport(
                 String failure,
                 Instant at,
                 @Nullable String payload) {
-            this(id, subscriber, topic, message, node, attempts, failure, at, payload, null);
+            this(id, subscriber, topic, message, node, attempts, failure, at, payload, null, null, null);
         }
 
-        static StoredDeadLetterRow of(StoredDeadLetter letter, boolean hideData) {
-            Headers headers = Headers.of(letter.headers()).withoutOwn();
+        /** @hidden */
+        @Internal
+        public static StoredDeadLetterRow of(StoredDeadLetter letter) {
+            MessageContent content = MessageContent.of(letter.payload(), letter.headers());
             return new StoredDeadLetterRow(
                     letter.id(),
                     letter.listener(),
@@ -116,10 +126,37 @@ public record DurableReport(
                     letter.message().toString(),
                     letter.node(),
                     letter.attempts(),
-                    hideData ? ReportText.exceptionClass(letter.error()) : letter.error(),
+                    letter.error(),
                     letter.failedAt(),
-                    hideData ? null : new String(letter.payload().bytes(), StandardCharsets.UTF_8),
-                    hideData || headers.isEmpty() ? null : headers.toString());
+                    content.payload(),
+                    content.headers(),
+                    content.key(),
+                    content.type());
+        }
+
+        /** Ignores the key and the type, so that a copy made with the shorter constructor can be equal. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof StoredDeadLetterRow row && comparedValues().equals(row.comparedValues());
+        }
+
+        @Override
+        public int hashCode() {
+            return comparedValues().hashCode();
+        }
+
+        private List<Object> comparedValues() {
+            return Arrays.asList(
+                    id,
+                    subscriber,
+                    topic,
+                    message,
+                    node,
+                    attempts,
+                    failure,
+                    at,
+                    Optional.ofNullable(payload),
+                    Optional.ofNullable(headers));
         }
 
         StoredDeadLetterRow shortened() {
@@ -136,7 +173,7 @@ public record DurableReport(
         private StoredDeadLetterRow copyWith(
                 String newFailure, @Nullable String newPayload, @Nullable String newHeaders) {
             return new StoredDeadLetterRow(
-                    id, subscriber, topic, message, node, attempts, newFailure, at, newPayload, newHeaders);
+                    id, subscriber, topic, message, node, attempts, newFailure, at, newPayload, newHeaders, key, type);
         }
     }
 }

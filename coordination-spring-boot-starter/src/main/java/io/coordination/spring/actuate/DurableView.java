@@ -4,6 +4,7 @@ import io.coordination.durable.DurableListeners;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.spring.actuate.DurableReport.ListenerRow;
 import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.SharedQuery;
 import io.coordination.time.TimeSource;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ public final class DurableView {
     private static final int RETIRED_LISTENER_SCAN_LIMIT = 100;
 
     private final DurableListeners listeners;
-    private final boolean hideData;
+    private final DataFilter filter;
     private final SharedQuery<Rows> rows;
 
     private record Rows(List<ListenerRow> listeners, List<StoredDeadLetterRow> letters) {}
@@ -31,8 +32,8 @@ public final class DurableView {
     /** @param hideData whether to omit payloads and exception messages */
     public DurableView(DurableListeners listeners, TimeSource time, boolean hideData) {
         this.listeners = listeners;
-        this.hideData = hideData;
-        this.rows = new SharedQuery<>("database", this::query, new Rows(List.of(), List.of()), time, hideData, log);
+        this.filter = DataFilter.of(hideData);
+        this.rows = new SharedQuery<>("database", this::query, new Rows(List.of(), List.of()), time, filter, log);
     }
 
     /** {@return all listeners and their oldest dead letters} Blocks for at most 2 s. */
@@ -75,7 +76,7 @@ public final class DurableView {
                 .distinct()
                 .limit(MAX_LISTENERS_WITH_DEAD_LETTERS)
                 .flatMap(listener -> listeners.deadLetters(listener, DEAD_LETTERS_PER_LISTENER).stream())
-                .map(letter -> StoredDeadLetterRow.of(letter, hideData).shortened())
+                .map(letter -> filter.apply(StoredDeadLetterRow.of(letter)).shortened())
                 .sorted(Comparator.comparing(StoredDeadLetterRow::at))
                 .toList();
         return new Rows(backlogs, letters);

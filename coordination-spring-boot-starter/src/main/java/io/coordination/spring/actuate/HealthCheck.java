@@ -8,6 +8,7 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.spring.actuate.Diagnosis.Finding;
 import io.coordination.spring.actuate.Diagnosis.Status;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,8 +36,10 @@ final class HealthCheck {
     record Result(String status, Map<String, Object> details) {}
 
     private final Supplier<Diagnosis> diagnoses;
+    private final DataFilter filter;
 
-    HealthCheck(Supplier<Diagnosis> diagnoses) {
+    HealthCheck(Supplier<Diagnosis> diagnoses, DataFilter filter) {
+        this.filter = filter;
         this.diagnoses = diagnoses;
     }
 
@@ -72,7 +75,7 @@ final class HealthCheck {
     }
 
     /** Combines findings with the same remedy into one message. */
-    private static List<String> describe(List<Finding> findings) {
+    private List<String> describe(List<Finding> findings) {
         Map<String, List<Finding>> byRemedy = findings.stream()
                 .collect(Collectors.groupingBy(Finding::remedy, LinkedHashMap::new, Collectors.toList()));
         return byRemedy.entrySet().stream()
@@ -80,7 +83,7 @@ final class HealthCheck {
                         .limit(MAX_FINDINGS_PER_REMEDY)
                         .map(finding -> finding.cause() == null
                                 ? finding.sentence()
-                                : finding.sentence() + " (" + finding.cause() + ")")
+                                : finding.sentence() + " (" + filter.failure(finding.cause()) + ")")
                         .collect(Collectors.joining(" ", "", " " + group.getKey())))
                 .toList();
     }
@@ -93,11 +96,11 @@ final class HealthCheck {
         }
     }
 
-    private static void addStoreProblem(Diagnosis diagnosis, Map<String, Object> details) {
+    private void addStoreProblem(Diagnosis diagnosis, Map<String, Object> details) {
         ThreadedLeaseStore store = diagnosis.store();
         Throwable problem = store == null ? null : store.problem();
         if (problem != null) {
-            details.put("storeProblem", problem.toString());
+            details.put("storeProblem", filter.failure(problem));
             // Without this probe, an idle instance would not notice that the store is available again
             var unused = diagnosis
                     .locks()
@@ -106,7 +109,7 @@ final class HealthCheck {
         }
     }
 
-    /** A failed rollback is no finding, because the page lists each of them with its action. */
+    /** A failed rollback is no finding, because the dashboard lists each of them with its action. */
     private static void addOperations(
             @Nullable OperationsView operations, Map<String, Object> details, List<String> problems) {
         if (operations == null) {
@@ -115,7 +118,7 @@ final class HealthCheck {
         long failed = operations.totals().unresolvedRollbacks();
         if (failed > 0) {
             problems.add(failed + (failed == 1 ? " rollback has" : " rollbacks have")
-                    + " failed since the start. The log of io.coordination.operation names them."
+                    + " failed since startup. The log of io.coordination.operation names them."
                     + " Retry them, or undo the work by hand.");
         }
         details.put("abandonedOperations", operations.counts().abandoned());

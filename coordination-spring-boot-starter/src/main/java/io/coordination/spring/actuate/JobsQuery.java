@@ -4,6 +4,7 @@ import io.coordination.job.JobRun;
 import io.coordination.job.JobStatus;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.spring.actuate.JobsReport.RunRow;
+import io.coordination.spring.actuate.internal.DataFilter;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -33,13 +34,13 @@ final class JobsQuery {
     record Job(JobStatus status, List<RunRow> history, long readIn) {}
 
     private final ScheduledJobs jobs;
-    private final boolean hideData;
+    private final DataFilter filter;
     private Map<String, Job> cache = Map.of();
     private long callCount;
 
-    JobsQuery(ScheduledJobs jobs, boolean hideData) {
+    JobsQuery(ScheduledJobs jobs, DataFilter filter) {
         this.jobs = jobs;
-        this.hideData = hideData;
+        this.filter = filter;
     }
 
     /** Returns the jobs by name. Blocks, and throws an exception if the store does not respond. */
@@ -57,7 +58,7 @@ final class JobsQuery {
                         new Job(
                                 status,
                                 runs.stream()
-                                        .map(run -> RunRow.of(run, hideData))
+                                        .map(run -> filter.apply(RunRow.of(run)))
                                         .toList(),
                                 callCount));
             } else if (cached != null) {

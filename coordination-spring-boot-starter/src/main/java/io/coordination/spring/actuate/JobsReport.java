@@ -3,6 +3,8 @@ package io.coordination.spring.actuate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.job.JobRun;
 import io.coordination.job.JobStatus;
+import io.coordination.spring.actuate.internal.ApplicationData;
+import io.coordination.spring.actuate.internal.ApplicationData.Kind;
 import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +97,7 @@ public record JobsReport(
         }
 
         static JobRow of(JobStatus status, List<RunRow> history) {
-            RunRow running = status.running() == null ? null : RunRow.of(status.running(), true);
+            RunRow running = status.running() == null ? null : RunRow.of(status.running());
             return new JobRow(
                     status.name(),
                     status.schedules(),
@@ -108,7 +110,7 @@ public record JobsReport(
                     status.isFailingRepeatedly(),
                     history,
                     status.runsLong() ? running : null,
-                    status.recentSkip() == null ? null : RunRow.of(status.recentSkip(), true),
+                    status.recentSkip() == null ? null : RunRow.of(status.recentSkip()),
                     PauseRow.of(status.pause()));
         }
 
@@ -152,7 +154,7 @@ public record JobsReport(
             @IsoText Duration duration,
             String outcome,
             @Nullable String failure,
-            @Nullable String message,
+            @ApplicationData(Kind.CONTENT) @Nullable String message,
             @Nullable String skipReason,
             @Nullable Integer skippedTicks) {
 
@@ -169,7 +171,7 @@ public record JobsReport(
             this(tick, cause, attempt, instance, startedAt, duration, outcome, failure, null, null, null);
         }
 
-        static RunRow of(JobRun run, boolean hideData) {
+        static RunRow of(JobRun run) {
             JobRun.Skip skip = run.skip();
             return new RunRow(
                     run.tick().time(),
@@ -180,7 +182,7 @@ public record JobsReport(
                     run.duration(),
                     ReportText.of(run.outcome()),
                     run.failure(),
-                    hideData ? null : run.message(),
+                    run.message(),
                     skip == null ? null : ReportText.of(skip.reason()),
                     skip == null ? null : skip.ticks());
         }

@@ -3,6 +3,7 @@ package io.coordination.spring.actuate;
 import io.coordination.job.JobStatus;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.spring.actuate.JobsReport.JobRow;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.SharedQuery;
 import io.coordination.time.TimeSource;
 import java.util.List;
@@ -28,8 +29,8 @@ public final class JobsView {
     /** @param hideData whether to omit exception messages */
     public JobsView(ScheduledJobs jobs, TimeSource time, boolean hideData) {
         this.jobs = jobs;
-        this.storedJobs =
-                new SharedQuery<>("store", new JobsQuery(jobs, hideData)::read, Map.of(), time, hideData, log);
+        DataFilter filter = DataFilter.of(hideData);
+        this.storedJobs = new SharedQuery<>("store", new JobsQuery(jobs, filter)::read, Map.of(), time, filter, log);
     }
 
     /** {@return the jobs, including the history of the named job only; null if this instance has no jobs} */

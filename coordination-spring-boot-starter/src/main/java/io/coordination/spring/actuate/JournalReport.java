@@ -2,6 +2,8 @@ package io.coordination.spring.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.journal.StuckOperation;
+import io.coordination.spring.actuate.internal.ApplicationData;
+import io.coordination.spring.actuate.internal.ApplicationData.Kind;
 import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,35 +59,29 @@ public record JournalReport(
     public record StuckRow(
             String id,
             String name,
-            String operationId,
+            @ApplicationData String operationId,
             List<String> steps,
             String node,
             @IsoText Instant startedAt,
             int tries,
             @IsoText @Nullable Duration nextTryIn,
-            String problem,
+            @ApplicationData(Kind.EXPLAINED_FAILURE) String problem,
             boolean unknown) {
 
         static final int MAX_STEPS = 20;
 
-        static StuckRow of(StuckOperation operation, boolean hideData) {
+        static StuckRow of(StuckOperation operation) {
             return new StuckRow(
                     operation.id(),
                     operation.name(),
-                    hideData ? ReportText.HIDDEN : operation.operationId(),
+                    operation.operationId(),
                     operation.steps().stream().limit(MAX_STEPS).toList(),
                     operation.nodeId(),
                     operation.startedAt(),
                     operation.tries(),
                     operation.nextTryIn(),
-                    hideData ? withoutMessage(operation.problem()) : operation.problem(),
+                    operation.problem(),
                     operation.isUnknown());
-        }
-
-        /** Removes the message of the exception that the journal appends after a colon. */
-        private static String withoutMessage(String problem) {
-            String[] parts = problem.split(": ", 2);
-            return parts.length == 1 ? problem : parts[0] + ": " + ReportText.exceptionClass(parts[1]);
         }
 
         StuckRow shortened() {

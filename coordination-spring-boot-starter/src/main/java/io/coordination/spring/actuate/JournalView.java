@@ -1,8 +1,10 @@
 package io.coordination.spring.actuate;
 
+import io.coordination.Internal;
 import io.coordination.journal.DurableOperations;
 import io.coordination.journal.JournalStatus;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.SharedQuery;
 import io.coordination.time.TimeSource;
 import java.util.List;
@@ -19,20 +21,26 @@ public final class JournalView {
     private static final int MAX_STUCK = 50;
 
     private final DurableOperations operations;
+    private final DataFilter filter;
     private final SharedQuery<List<StuckRow>> stuck;
 
     /** @param hideData whether to omit operation ids and exception messages */
     public JournalView(DurableOperations operations, TimeSource time, boolean hideData) {
         this.operations = operations;
-        this.stuck = new SharedQuery<>(
-                "database",
-                () -> operations.stuck(MAX_STUCK).stream()
-                        .map(operation -> StuckRow.of(operation, hideData).shortened())
-                        .toList(),
-                List.of(),
-                time,
-                hideData,
-                log);
+        this.filter = DataFilter.of(hideData);
+        this.stuck = new SharedQuery<>("database", () -> queryStuck(MAX_STUCK), List.of(), time, filter, log);
+    }
+
+    /**
+     * {@return the oldest stuck operations} Blocks, and throws the exceptions of the database.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<StuckRow> queryStuck(int maxRows) {
+        return operations.stuck(maxRows).stream()
+                .map(operation -> filter.apply(StuckRow.of(operation)).shortened())
+                .toList();
     }
 
     /**

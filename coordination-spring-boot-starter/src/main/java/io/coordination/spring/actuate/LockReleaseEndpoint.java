@@ -9,6 +9,8 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.CoordinationReport.HolderRow;
+import io.coordination.spring.actuate.internal.ApplicationData;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.util.List;
@@ -39,8 +41,15 @@ public final class LockReleaseEndpoint {
     private final DistributedLockManager locks;
     private final List<Fence> fences;
     private final ApplicationEventPublisher events;
+    private final DataFilter filter;
 
     public LockReleaseEndpoint(DistributedLockManager locks, List<Fence> fences, ApplicationEventPublisher events) {
+        this(locks, fences, events, DataFilter.SHOW);
+    }
+
+    public LockReleaseEndpoint(
+            DistributedLockManager locks, List<Fence> fences, ApplicationEventPublisher events, DataFilter filter) {
+        this.filter = filter;
         this.locks = locks;
         this.fences = List.copyOf(fences);
         this.events = events;
@@ -55,7 +64,7 @@ public final class LockReleaseEndpoint {
     public record Released(
             boolean released,
             String name,
-            String key,
+            @ApplicationData String key,
             @Nullable HolderRow holder,
             @Nullable String token,
             String outcome) {}
@@ -67,7 +76,8 @@ public final class LockReleaseEndpoint {
         Resource resource = parseResource(name, key);
         LeaseLoss loss = locks.revoke(resource).orElse(null);
         if (loss == null) {
-            return new Released(false, resource.name(), resource.key(), null, null, describeHolder(resource));
+            return filter.apply(
+                    new Released(false, resource.name(), resource.key(), null, null, describeHolder(resource)));
         }
         Operator operator = Operator.of(security);
         String token = loss.token().toString();
@@ -85,7 +95,8 @@ public final class LockReleaseEndpoint {
                 "token", token,
                 "outcome", outcome);
         operator.audit(events, AUDIT_TYPE, data);
-        return new Released(true, resource.name(), resource.key(), HolderRow.of(loss.holder()), token, outcome);
+        return filter.apply(
+                new Released(true, resource.name(), resource.key(), HolderRow.of(loss.holder()), token, outcome));
     }
 
     private static Resource parseResource(String name, @Nullable String key) {
@@ -109,7 +120,7 @@ public final class LockReleaseEndpoint {
             log.warn("The fencing token {} of {} could not be invalidated.", loss.token(), loss.resource(), e);
             return released
                     + "Its fencing token could not be invalidated, so its writes are rejected only after the next holder has written ("
-                    + ReportText.of(e) + ").";
+                    + ReportText.shortened(filter.failure(e)) + ").";
         }
     }
 
@@ -119,7 +130,8 @@ public final class LockReleaseEndpoint {
                     .close();
             return "The lock is not held.";
         } catch (LockNotAcquiredException e) {
-            return "This instance does not hold the lock. Call the instance that holds it. " + e.getMessage();
+            return "This instance does not hold the lock. Call the instance that holds it. "
+                    + filter.text(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "This instance does not hold the lock. Call the instance that holds it.";

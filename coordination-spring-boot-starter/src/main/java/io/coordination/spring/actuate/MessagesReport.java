@@ -7,6 +7,8 @@ import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.MessagesStatus.HeldBack;
 import io.coordination.causal.MessagesStatus.MemberProgress;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.spring.actuate.internal.ApplicationData;
+import io.coordination.spring.actuate.internal.ApplicationData.Kind;
 import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,7 +111,7 @@ public record MessagesReport(
             String topic,
             String message,
             int attempts,
-            @Nullable String failure,
+            @ApplicationData(Kind.FAILURE) @Nullable String failure,
             @IsoText Instant at) {
 
         static DeadLetterRow of(DeadLetter letter, Instant at) {

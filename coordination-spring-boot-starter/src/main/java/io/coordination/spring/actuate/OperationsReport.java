@@ -7,6 +7,8 @@ import io.coordination.operation.OperationReport;
 import io.coordination.operation.OperationStatus;
 import io.coordination.operation.Priority;
 import io.coordination.operation.RollbackReport;
+import io.coordination.spring.actuate.internal.ApplicationData;
+import io.coordination.spring.actuate.internal.ApplicationData.Kind;
 import io.coordination.spring.actuate.internal.ReportText;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,15 +68,15 @@ public record OperationsReport(
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record CurrentRow(
-            String id,
+            @ApplicationData String id,
             String name,
-            @Nullable String key,
+            @ApplicationData @Nullable String key,
             String priority,
             String state,
             @IsoText Instant submittedAt,
             @IsoText Duration waited,
             @IsoText Duration ran,
-            List<String> waitsFor,
+            @ApplicationData List<String> waitsFor,
             @Nullable String thread) {
 
         static CurrentRow of(OperationStatus status) {
@@ -103,7 +105,7 @@ public record OperationsReport(
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record EndedRow(
-            String id,
+            @ApplicationData String id,
             String name,
             String priority,
             String outcome,
@@ -111,9 +113,9 @@ public record OperationsReport(
             int attempts,
             @IsoText Duration waited,
             @IsoText Duration ran,
-            @Nullable String failure,
+            @ApplicationData(Kind.FAILURE) @Nullable String failure,
             List<RollbackRow> rollbacks,
-            @Nullable String within,
+            @ApplicationData @Nullable String within,
             @IsoText Instant endedAt) {
 
         static final int MAX_ROLLBACKS = 20;
@@ -146,12 +148,12 @@ public record OperationsReport(
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record RollbackRow(
-            String id,
+            @ApplicationData String id,
             String name,
             int attempts,
             @IsoText Duration took,
             boolean timedOut,
-            @Nullable String failure) {
+            @ApplicationData(Kind.FAILURE) @Nullable String failure) {
 
         static RollbackRow of(RollbackReport rollback) {
             return new RollbackRow(

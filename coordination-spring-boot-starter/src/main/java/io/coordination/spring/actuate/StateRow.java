@@ -1,6 +1,8 @@
 package io.coordination.spring.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coordination.spring.actuate.internal.ApplicationData;
+import io.coordination.spring.actuate.internal.ApplicationData.Kind;
 import io.coordination.spring.actuate.internal.ReportText;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.TransitionRecord;
@@ -28,11 +30,11 @@ public record StateRow(
             String outcome,
             String from,
             @Nullable String to,
-            @Nullable String event,
+            @ApplicationData @Nullable String event,
             long version,
             @IsoText Instant at,
             @IsoText Duration took,
-            @Nullable String cause) {
+            @ApplicationData(Kind.FAILURE) @Nullable String cause) {
 
         static RequestRow of(TransitionRecord<?> request) {
             return new RequestRow(

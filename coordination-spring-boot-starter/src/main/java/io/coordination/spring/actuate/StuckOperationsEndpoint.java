@@ -5,6 +5,7 @@ import io.coordination.Internal;
 import io.coordination.journal.DurableOperations;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.DatabaseCalls;
 import java.util.List;
 import java.util.Map;
@@ -41,15 +42,15 @@ public final class StuckOperationsEndpoint {
 
     private final DurableOperations operations;
     private final ApplicationEventPublisher events;
-    private final boolean hideData;
+    private final DataFilter filter;
     private final DatabaseCalls calls;
 
     /** @param hideData whether to omit operation ids and exception messages */
     public StuckOperationsEndpoint(DurableOperations operations, ApplicationEventPublisher events, boolean hideData) {
         this.operations = operations;
         this.events = events;
-        this.hideData = hideData;
-        this.calls = new DatabaseCalls(hideData, log);
+        this.filter = DataFilter.of(hideData);
+        this.calls = new DatabaseCalls(filter, log);
     }
 
     /**
@@ -81,7 +82,7 @@ public final class StuckOperationsEndpoint {
         return calls.read(
                 () -> new StuckOperations(
                         operations.stuck(maxRows).stream()
-                                .map(operation -> StuckRow.of(operation, hideData))
+                                .map(operation -> filter.apply(StuckRow.of(operation)))
                                 .toList(),
                         null),
                 problem -> new StuckOperations(null, problem));

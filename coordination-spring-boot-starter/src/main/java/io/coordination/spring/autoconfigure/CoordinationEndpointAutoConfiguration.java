@@ -14,6 +14,7 @@ import io.coordination.spring.actuate.OperationHistory;
 import io.coordination.spring.actuate.OperationsView;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.actuate.StatesView;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.ReportSections;
 import io.coordination.spring.actuate.internal.StoredWorkViews;
 import io.coordination.spring.internal.DefaultsTable;
@@ -73,6 +74,7 @@ public final class CoordinationEndpointAutoConfiguration {
                 locks,
                 history,
                 defaults.isEmpty() ? "v1" : defaults,
+                DataFilter.of(properties.page().hideData()),
                 () -> new ReportSections(
                         used.find(PeerStatus.class, Channel.class),
                         used.find(OperationsView.class, AtomicOperationExecutor.class),

@@ -4,6 +4,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.Boot3HealthIndicator;
 import io.coordination.spring.actuate.CoordinationHealthIndicator;
 import io.coordination.spring.actuate.Diagnosis;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.actuate.internal.RecentWorkProblems;
 import io.coordination.spring.internal.UsedBeans;
 import io.coordination.spring.page.PageSettings;
@@ -44,6 +45,10 @@ public final class CoordinationHealthAutoConfiguration {
         return () -> Diagnosis.of(beans, used, page.slow()).withWorkProblems(workProblems);
     }
 
+    private static DataFilter dataFilter(BeanFactory beans) {
+        return DataFilter.of(beans.getBean(CoordinationProperties.class).page().hideData());
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class})
     @ConditionalOnEnabledHealthIndicator("coordination")
@@ -52,7 +57,7 @@ public final class CoordinationHealthAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = BEAN_NAME)
         CoordinationHealthIndicator coordinationHealthIndicator(BeanFactory beans) {
-            return new CoordinationHealthIndicator(createDiagnosis(beans));
+            return new CoordinationHealthIndicator(createDiagnosis(beans), dataFilter(beans));
         }
     }
 
@@ -65,7 +70,7 @@ public final class CoordinationHealthAutoConfiguration {
 
         @Bean
         Object coordinationHealthIndicator(BeanFactory beans) {
-            return Boot3HealthIndicator.of(createDiagnosis(beans));
+            return Boot3HealthIndicator.of(createDiagnosis(beans), dataFilter(beans));
         }
 
         /**

@@ -3,6 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.LockHistory;
+import io.coordination.spring.actuate.OperationHistory;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
 import io.coordination.spring.message.JsonLibrary;
@@ -27,8 +28,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration for the status page that shows all instances. It applies only if the application exposes the
- * page's endpoint.
+ * Auto-configuration for the dashboard that shows all instances. It applies only if the application exposes the
+ * dashboard's endpoint.
  */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, CoordinationEndpointAutoConfiguration.class})
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
@@ -47,12 +48,20 @@ public final class CoordinationPageAutoConfiguration {
         return new Timeline(properties.page(), time);
     }
 
-    /** The page shares this history with the {@code coordination} endpoint, which may be disabled. */
+    /** The dashboard shares this history with the {@code coordination} endpoint, which may be disabled. */
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
     LockHistory coordinationLockHistory() {
         return new LockHistory();
+    }
+
+    /** The search also finds operations that have ended. */
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
+    OperationHistory coordinationOperationHistory() {
+        return new OperationHistory();
     }
 
     @Bean

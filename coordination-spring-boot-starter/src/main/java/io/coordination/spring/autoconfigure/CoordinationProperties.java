@@ -42,7 +42,7 @@ import org.springframework.validation.Validator;
  * @param websocket Settings for the application's WebSocket clients.
  * @param sideBySide Whether the LockProvider and LockRegistry beans of other libraries also acquire a lease for each
  *     lock, to allow a rolling update.
- * @param page Settings for the status page that shows all instances.
+ * @param page Settings for the dashboard that shows all instances.
  * @param strictTypes Whether a payload, argument or result that loses data in JSON is refused rather than logged, and a
  *     listener gets only the types that it declares.
  * @param jobs Settings for scheduled jobs.

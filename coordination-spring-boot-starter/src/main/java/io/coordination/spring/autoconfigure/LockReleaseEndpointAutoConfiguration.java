@@ -3,6 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Fence;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
+import io.coordination.spring.actuate.internal.DataFilter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -23,7 +24,14 @@ public final class LockReleaseEndpointAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     LockReleaseEndpoint coordinationLockReleaseEndpoint(
-            DistributedLockManager locks, ObjectProvider<Fence> fences, ApplicationEventPublisher events) {
-        return new LockReleaseEndpoint(locks, fences.orderedStream().toList(), events);
+            DistributedLockManager locks,
+            ObjectProvider<Fence> fences,
+            ApplicationEventPublisher events,
+            CoordinationProperties properties) {
+        return new LockReleaseEndpoint(
+                locks,
+                fences.orderedStream().toList(),
+                events,
+                DataFilter.of(properties.page().hideData()));
     }
 }

@@ -31,7 +31,7 @@ import org.springframework.context.ApplicationContext;
 /**
  * Runs the actions that an operator requests from the dashboard on this instance.
  *
- * @param token a secret known only to users who can read the page, so that another site cannot forge a request; null if
+ * @param token a secret known only to users who can read the dashboard, so that another site cannot forge a request; null if
  *     actions are disabled
  * @param durable null if there is no durable topic, like {@code listenerPauses} and {@code timers}
  * @param stuck null if the application has excluded durable operations
@@ -63,7 +63,7 @@ record Actions(
         }
         if (!MessageDigest.isEqual(
                 token.getBytes(StandardCharsets.UTF_8), action.token().getBytes(StandardCharsets.UTF_8))) {
-            return "Refused: the request is not from the current page. Reload the page.";
+            return "Refused: the request is not from the current dashboard. Reload it.";
         }
         String entry = LogText.of(user + " requested " + action.action() + " of "
                 + action.target().replace(Action.SEPARATOR, " ") + ".");
@@ -124,7 +124,7 @@ record Actions(
         };
     }
 
-    /** Finds the lease by its token, so that a request from a stale page cannot revoke the lease of the next holder. */
+    /** Finds the lease by its token, so that a request from a stale dashboard cannot revoke the lease of the next holder. */
     private String release(String nameAndToken, Operator operator) {
         List<Resource> matches = locks.locks().stream()
                 .filter(lock -> lock.held() != null
@@ -140,7 +140,8 @@ record Actions(
         return new LockReleaseEndpoint(
                         locks,
                         beans.getBeanProvider(Fence.class).orderedStream().toList(),
-                        beans)
+                        beans,
+                        settings.filter())
                 .release(matches.get(0).name(), matches.get(0).key(), operator)
                 .outcome();
     }

@@ -87,7 +87,7 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
     }
 
     /**
-     * One data point of the charts. It is serialized as an array of integers, because a page view with 50 instances
+     * One data point of the charts. It is serialized as an array of integers, because a dashboard view with 50 instances
      * parses 3,000 steps.
      */
     record Step(double locksPerSecond, Counts counts, Gauges peak) {

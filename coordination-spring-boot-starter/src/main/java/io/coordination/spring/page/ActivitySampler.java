@@ -29,7 +29,7 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Samples this instance every 5 s and retains 15 minutes of samples, so that the charts are already filled when the
- * page is first opened. Thread-safe.
+ * dashboard is first opened. Thread-safe.
  *
  * @hidden
  */

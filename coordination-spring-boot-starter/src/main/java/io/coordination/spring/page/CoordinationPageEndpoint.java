@@ -3,9 +3,12 @@ package io.coordination.spring.page;
 import io.coordination.Internal;
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableListeners;
+import io.coordination.durable.DurableTopics;
+import io.coordination.durable.internal.TopicReader;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.DurableActions;
@@ -19,6 +22,7 @@ import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
+import io.coordination.spring.actuate.internal.DatabaseCalls;
 import io.coordination.spring.actuate.internal.PauseActions;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.page.Request.Response;
@@ -30,6 +34,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -70,6 +75,8 @@ public final class CoordinationPageEndpoint {
     private final @Nullable DurableView durable;
     private final @Nullable JournalView journal;
     private final @Nullable TimerSection timers;
+    private final @Nullable TopicReader topics;
+    private final DatabaseCalls searches;
 
     /** Creates the endpoint and starts responding to other instances, to the extent that its access level permits. */
     public CoordinationPageEndpoint(
@@ -114,6 +121,9 @@ public final class CoordinationPageEndpoint {
         timers = timerService == null
                 ? null
                 : new TimerSection(timerService, node, token, settings, beans.getBean(TimeSource.class));
+        DurableTopics durableTopics = beans.getBeanProvider(DurableTopics.class).getIfUnique();
+        topics = durableTopics == null ? null : durableTopics.reader();
+        searches = new DatabaseCalls(settings.filter(), SanitizingLogger.named("io.coordination.page"));
         instances = new InstanceRequests(
                 access == Access.NONE ? null : channel,
                 JsonLibrary.of(beans.getClassLoader()).internalCodec(),
@@ -147,27 +157,22 @@ public final class CoordinationPageEndpoint {
     }
 
     /**
-     * {@return the state of all instances, to be serialized as JSON} The search text filters the locks by name and key.
+     * {@return the state of all instances, to be serialized as JSON} A search text filters the locks, and adds the
+     * operations, messages, dead letters, timers and events that contain it.
      */
     public Object overview(@Nullable String search) {
         return overview(search, null);
     }
 
     /** {@return the {@linkplain #overview(String) overview}, including the history of the named job} */
-    public Object overview(@Nullable String search, @Nullable String job) {
-        return overview(search, job, null);
-    }
-
-    /** {@return the {@linkplain #overview(String, String) overview}, with only the timers that have the given id} */
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
     public Object overview(
             @org.springframework.lang.Nullable @Nullable String search,
-            @org.springframework.lang.Nullable @Nullable String job,
-            @org.springframework.lang.Nullable @Nullable String timer) {
+            @org.springframework.lang.Nullable @Nullable String job) {
         String searchText = checkLength(Objects.toString(search, ""));
         String jobWithHistory = checkLength(Objects.toString(job, ""));
-        String timerId = checkLength(Objects.toString(timer, ""));
+
         DurableSection listeners = durableSection();
         List<String> nodes = instances.nodes();
         Map<String, Snapshot> snapshots = snapshots(nodes, Request.forSnapshot(searchText, Set.of()));
@@ -188,8 +193,33 @@ public final class CoordinationPageEndpoint {
                 listeners,
                 operations,
                 jobs,
-                timers == null ? TimerSection.Report.NONE : timers.report(timerId),
+                timers == null ? TimerSection.Report.NONE : timers.report(),
+                searchText.isEmpty() ? null : find(new Search(searchText), snapshots.values(), listeners, operations),
                 settings);
+    }
+
+    private SearchResults find(
+            Search search,
+            Collection<Snapshot> snapshots,
+            DurableSection listeners,
+            @Nullable JournalSection operations) {
+        StoredSearch stored = new StoredSearch(search, settings.filter());
+        Optional<String> problem = searches.read(
+                () -> {
+                    if (timers != null) {
+                        stored.findTimers(timers);
+                    }
+                    if (topics != null) {
+                        stored.findInTopics(topics, listeners);
+                    }
+                    if (journal != null && operations != null) {
+                        stored.findStuckOperations(journal, operations);
+                    }
+                    return Optional.empty();
+                },
+                Optional::of);
+        problem.ifPresent(stored::abandon);
+        return SearchResults.of(search, snapshots, stored);
     }
 
     /** Also passes the backlogs to the sampler, so that the chart matches the table. */
@@ -210,6 +240,10 @@ public final class CoordinationPageEndpoint {
         instances
                 .send(nodes, request, SNAPSHOT_TIMEOUT)
                 .forEach((from, response) -> snapshots.put(from, Objects.requireNonNull(response.snapshot())));
+        // An instance that hides nothing has also searched the keys that this one hides
+        snapshots.replaceAll((from, snapshot) -> settings.filter()
+                .apply(snapshot)
+                .withLocks(lock -> settings.display(lock).contains(request.search())));
         if (token == null) {
             snapshots.replaceAll((from, snapshot) -> snapshot.withoutActions());
         }

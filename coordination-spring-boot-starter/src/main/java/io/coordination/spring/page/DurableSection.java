@@ -4,6 +4,8 @@ import io.coordination.spring.actuate.DurableReport;
 import io.coordination.spring.actuate.DurableReport.ListenerRow;
 import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
 import io.coordination.spring.actuate.PauseRow;
+import io.coordination.spring.actuate.internal.MessageContent;
+import io.coordination.spring.actuate.internal.ReportText;
 import io.coordination.spring.actuate.internal.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
@@ -11,13 +13,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The dashboard's rows and problems for durable listeners. They are the same on all instances, so only the instance
- * that serves the page reads them.
+ * that serves the dashboard reads them.
  *
  * @param node the node id of this instance, which also runs the actions
  * @param token the action token; null if actions are disabled
@@ -55,7 +56,15 @@ record DurableSection(
             String message,
             String failure,
             String at,
-            List<Action> actions) {}
+            MessageContent content,
+            List<Action> actions) {
+
+        boolean matches(Search search) {
+            return search.isIn(subscriber, topic, failure)
+                    || search.isInContent(content)
+                    || search.isMessageId(message);
+        }
+    }
 
     /** Returns the listeners, starting with those that have dead letters, followed by those with the oldest backlog. */
     Stream<Listener> listeners() {
@@ -80,19 +89,27 @@ record DurableSection(
     }
 
     Stream<DeadLetterEntry> letters() {
-        return report.deadLetters().stream()
-                .map(letter -> new DeadLetterEntry(
-                        letter.node(),
-                        letter.subscriber(),
-                        letter.topic(),
-                        letter.message(),
-                        letter.failure(),
-                        letter.at().toString(),
-                        Action.offered(
-                                WorkProblems.isRetired(report, letter)
-                                        ? null
-                                        : action(Action.REDELIVER, letter.id(), letter.subscriber()),
-                                action(Action.DISCARD, letter.id(), letter.subscriber()))));
+        return report.deadLetters().stream().map(letter -> toEntry(letter, Search.ALL));
+    }
+
+    DeadLetterEntry toEntry(StoredDeadLetterRow letter, Search search) {
+        return new DeadLetterEntry(
+                letter.node(),
+                letter.subscriber(),
+                letter.topic(),
+                letter.message(),
+                ReportText.shortened(letter.failure()),
+                letter.at().toString(),
+                contentOf(letter).excerpt(search.text()),
+                Action.offered(
+                        WorkProblems.isRetired(report, letter)
+                                ? null
+                                : action(Action.REDELIVER, letter.id(), letter.subscriber()),
+                        action(Action.DISCARD, letter.id(), letter.subscriber())));
+    }
+
+    private static MessageContent contentOf(StoredDeadLetterRow letter) {
+        return new MessageContent(letter.key(), letter.type(), letter.payload(), letter.headers());
     }
 
     Stream<Problem> problems() {
@@ -158,10 +175,7 @@ record DurableSection(
         Map<String, String> details = new LinkedHashMap<>();
         details.put("Oldest message", letter.message() + ", after " + letter.attempts() + " attempts");
         details.put("Failed", letter.at() + " on " + letter.node());
-        details.put("Payload", Objects.requireNonNullElse(letter.payload(), PageSettings.HIDDEN));
-        if (letter.headers() != null) {
-            details.put("Headers", letter.headers());
-        }
+        details.putAll(PageText.details(contentOf(letter)));
         return details;
     }
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Sends the dashboard page's requests to other instances over the links, and handles their requests. A message body
+ * Sends the dashboard's requests to other instances over the links, and handles their requests. A message body
  * consists of a request number, a byte that is 1 for a response, and deflated JSON.
  */
 final class InstanceRequests {
@@ -87,7 +87,7 @@ final class InstanceRequests {
         if (channel != null) {
             channel.receive(DESTINATION, this::onMessage);
         }
-        // Warm up Jackson, because even the first page view must finish within a second
+        // Warm up Jackson, because even the first dashboard view must finish within a second
         snapshotExecutor.execute(() -> {
             deserialize(serialize(Request.forJobs("")), Request.class);
             deserialize(serialize(new Response(null, null, null)), Response.class);
@@ -191,12 +191,12 @@ final class InstanceRequests {
                 try {
                     task.run();
                 } catch (RuntimeException failure) {
-                    log.warn("A request from the page of another instance failed.", failure);
+                    log.warn("A request from the dashboard of another instance failed.", failure);
                 }
             });
         } catch (RejectedExecutionException rejected) {
             log.debug(
-                    "Too many page requests are queued, so one is dropped. The page shows an instance as not responding.",
+                    "Too many dashboard requests are queued, so one is dropped. The dashboard shows an instance as not responding.",
                     rejected);
         }
     }
@@ -206,7 +206,7 @@ final class InstanceRequests {
         try (var json = new DeflaterOutputStream(bytes)) {
             json.write(codec.write(value));
         } catch (Exception e) {
-            throw new IllegalStateException("A message of the page cannot be written.", e);
+            throw new IllegalStateException("A message of the dashboard cannot be written.", e);
         }
         return bytes.toByteArray();
     }
@@ -215,7 +215,7 @@ final class InstanceRequests {
         try (var json = new InflaterInputStream(new ByteArrayInputStream(bytes))) {
             return type.cast(codec.read(json.readNBytes(MAX_JSON_BYTES), type));
         } catch (Exception e) {
-            throw new IllegalArgumentException("A message of the page cannot be read.", e);
+            throw new IllegalArgumentException("A message of the dashboard cannot be read.", e);
         }
     }
 }

@@ -29,12 +29,14 @@ final class JobSection {
     record Rows(List<Row> jobs, boolean complete) {}
 
     /**
+     * @param scheduleText the schedules in words
      * @param instances the instances that have the job, formatted for display
      * @param action runs the job; null while it is paused
      * @param pauseAction pauses or resumes the job
      */
     record Row(
             @JsonUnwrapped JobRow job,
+            String scheduleText,
             String instances,
             @Nullable Action action,
             @Nullable Action pauseAction) {}
@@ -76,6 +78,7 @@ final class JobSection {
                 .toList();
         return new Row(
                 job,
+                ScheduleText.of(job.schedules()),
                 Phrases.instances(owners.stream().map(Snapshot::node).sorted().toList()),
                 job.pause() == null ? action(Action.RUN_JOB, job, owners) : null,
                 action(job.pause() == null ? Action.PAUSE_JOB : Action.RESUME_JOB, job, owners));
@@ -160,7 +163,7 @@ final class JobSection {
     private static Problem problem(Diagnosis.Finding finding, Row row) {
         JobRow job = row.job;
         Map<String, String> details = new LinkedHashMap<>();
-        details.put("Schedules", String.join(", ", job.schedules()));
+        details.put("Schedules", row.scheduleText);
         details.put("Instances", row.instances);
         details.put("Running", describe(job.running()));
         details.put("Last run", describe(job.lastRun()));

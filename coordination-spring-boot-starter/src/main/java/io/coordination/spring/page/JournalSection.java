@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows and problems of durable operations. They are the same on all instances, so only the instance that serves the
- * page reads them.
+ * dashboard reads them.
  *
  * @param node the node id of this instance, which also runs the actions
  * @param token the action token; null if actions are disabled
@@ -44,19 +44,19 @@ record JournalSection(
             List<Action> actions) {}
 
     Rows rows() {
-        return new Rows(
-                report.now(),
-                report.stuck().stream()
-                        .map(row -> new Stuck(
-                                row.id(),
-                                Phrases.operation(row.name(), row.operationId()),
-                                row.node(),
-                                row.startedAt().toString(),
-                                row.tries(),
-                                nextTry(row),
-                                row.problem(),
-                                Action.offered(retryAction(row), Action.of(Action.RESOLVE, node, row.id(), token))))
-                        .toList());
+        return new Rows(report.now(), report.stuck().stream().map(this::toRow).toList());
+    }
+
+    Stuck toRow(StuckRow row) {
+        return new Stuck(
+                row.id(),
+                Phrases.operation(row.name(), row.operationId()),
+                row.node(),
+                row.startedAt().toString(),
+                row.tries(),
+                nextTry(row),
+                row.problem(),
+                Action.offered(retryAction(row), Action.of(Action.RESOLVE, node, row.id(), token)));
     }
 
     Stream<Problem> problems() {

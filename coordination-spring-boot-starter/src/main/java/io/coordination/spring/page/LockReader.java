@@ -7,6 +7,7 @@ import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Resource;
 import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.internal.Phrases;
+import io.coordination.spring.actuate.internal.ReportText;
 import io.coordination.spring.page.Snapshot.Caller;
 import io.coordination.spring.page.Snapshot.Lock;
 import io.coordination.spring.page.Snapshot.Permits;
@@ -15,9 +16,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the locks of this instance that the page shows, and inspects their threads. */
+/** Selects the locks of this instance that the dashboard shows, and inspects their threads. */
 record LockReader(
         String node,
         DistributedLockManager locks,
@@ -62,6 +64,19 @@ record LockReader(
                 .sorted(Permits.BUSIEST_FIRST)
                 .limit(maxRows)
                 .toList();
+    }
+
+    /** Returns the application's most recent leases, newest first. */
+    Stream<Snapshot.EndedLock> endedLocks() {
+        return history.newestFirst().stream()
+                .filter(lease -> !isInternal(lease.resource().name()))
+                .map(lease -> new Snapshot.EndedLock(
+                        node,
+                        lease.resource().name(),
+                        settings.display(lease.resource().key()),
+                        lease.since().toString(),
+                        lease.heldFor().toMillis(),
+                        lease.loss() == null ? "released" : ReportText.of(lease.loss())));
     }
 
     private boolean matches(Resource resource, String search) {

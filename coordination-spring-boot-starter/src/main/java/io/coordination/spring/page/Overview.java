@@ -24,13 +24,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * The JSON model of the page, combining the state of all instances.
+ * The JSON model of the dashboard, combining the state of all instances.
  *
  * @param timeline the events as reported by each instance
- * @param events the same events, with duplicates merged
- * @param durableOperations absent if the instance that serves the page has no durable operations
+ * @param events the same events, with one row for all reports and repetitions of each
+ * @param durableOperations absent if the instance that serves the dashboard has no durable operations
  * @param scheduledJobs absent if no instance has a job
  * @param timers absent if the application uses no timers
+ * @param found absent without a search
+ * @param readOnly whether the instance that serves the dashboard offers no actions
  */
 record Overview(
         String askedAt,
@@ -51,7 +53,10 @@ record Overview(
         List<DurableSection.DeadLetterEntry> storedDeadLetters,
         @JsonInclude(JsonInclude.Include.NON_NULL) JournalSection.@Nullable Rows durableOperations,
         @JsonInclude(JsonInclude.Include.NON_NULL) JobSection.@Nullable Rows scheduledJobs,
-        @JsonInclude(JsonInclude.Include.NON_NULL) TimerSection.@Nullable Rows timers)
+        @JsonInclude(JsonInclude.Include.NON_NULL) TimerSection.@Nullable Rows timers,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SearchResults found,
+        boolean readOnly,
+        boolean dataHidden)
         implements OperationResponseBody {
     private static final int MAX_ROWS = 50;
 
@@ -79,6 +84,7 @@ record Overview(
             @Nullable JournalSection journal,
             JobSection jobs,
             TimerSection.Report timers,
+            @Nullable SearchResults found,
             PageSettings settings) {
         Collection<Snapshot> allSnapshots = snapshots.values();
         Set<String> knownNodes = new TreeSet<>(nodes);
@@ -134,7 +140,10 @@ record Overview(
                 durable.letters().limit(MAX_ROWS).toList(),
                 journal == null ? null : journal.rows(),
                 jobs.rows(),
-                timers.rows());
+                timers.rows(),
+                found,
+                allSnapshots.stream().allMatch(snapshot -> snapshot.actionToken() == null),
+                settings.hideData());
     }
 
     private static List<Snapshot.Permits> permits(Collection<Snapshot> allSnapshots, PageSettings settings) {

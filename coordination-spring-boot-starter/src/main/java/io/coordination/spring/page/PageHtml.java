@@ -15,7 +15,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.util.HtmlUtils;
 
 /**
- * Builds the page as a single document, so that it works under any path. Its content security policy allows only the
+ * Builds the dashboard as a single document, so that it works under any path. Its content security policy allows only the
  * inlined script and style sheet.
  */
 final class PageHtml {
@@ -27,7 +27,7 @@ final class PageHtml {
 
     private PageHtml() {}
 
-    /** Returns the page, including Spring Security's CSRF token if the request has one. */
+    /** Returns the dashboard, including Spring Security's CSRF token if the request has one. */
     static String forCurrentRequest() {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
         Object csrf = request == null

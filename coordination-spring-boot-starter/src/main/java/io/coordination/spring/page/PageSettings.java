@@ -1,17 +1,19 @@
 package io.coordination.spring.page;
 
 import io.coordination.lock.Resource;
+import io.coordination.spring.actuate.internal.DataFilter;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Settings of the page that shows all instances.
+ * Settings of the dashboard that shows all instances.
  *
- * @param actions Whether the page may release locks, make a leader step down, retry rollbacks, resolve stuck
+ * @param actions Whether the dashboard may release locks, make a leader step down, retry rollbacks, resolve stuck
  *     operations, redeliver or discard dead letters, retire listeners, run jobs, fire or cancel timers, and pause or
  *     resume jobs and listeners on this instance.
- * @param hideData Whether the page hides keys, payloads and exception messages.
+ * @param hideData Whether the dashboard, the health details and the starter's other Actuator endpoints hide keys,
+ *     ids of operations and timers, payloads, headers and exception messages.
  * @param slow Hold or wait time after which a lock with waiters is reported as a problem.
  */
 public record PageSettings(
@@ -21,18 +23,15 @@ public record PageSettings(
     /** The default settings. */
     public static final PageSettings DEFAULTS = new PageSettings(false, false, Duration.ofSeconds(5));
 
-    static final String HIDDEN = "(hidden)";
-
     private static final int MAX_LENGTH = 512;
+
+    DataFilter filter() {
+        return DataFilter.of(hideData);
+    }
 
     /** Hides or truncates application data. */
     String display(@Nullable String data) {
-        if (data == null || data.isEmpty()) {
-            return "";
-        } else if (hideData) {
-            return HIDDEN;
-        }
-        return data.length() > MAX_LENGTH ? data.substring(0, MAX_LENGTH) + "…" : data;
+        return data == null ? "" : truncate(filter().text(data));
     }
 
     String display(Resource resource) {
@@ -40,6 +39,10 @@ public record PageSettings(
     }
 
     String display(Throwable failure) {
-        return hideData ? failure.getClass().getName() : display(failure.toString());
+        return truncate(filter().failure(failure));
+    }
+
+    private static String truncate(String text) {
+        return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
     }
 }

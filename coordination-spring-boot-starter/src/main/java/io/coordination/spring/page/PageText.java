@@ -1,12 +1,19 @@
 package io.coordination.spring.page;
 
+import io.coordination.spring.actuate.internal.DataFilter;
+import io.coordination.spring.actuate.internal.MessageContent;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Formats text fragments for the page. */
+/** Formats text fragments for the dashboard. */
 final class PageText {
+    static final String BUTTON_HINT = "A button here needs coordination.page.actions=true and unrestricted access.";
+
     private static final int MAX_FRAMES = 40;
     private static final Pattern LIBRARY_CLASS = Pattern.compile(
             "(java|javax|jakarta|jdk|sun|com\\.(sun|zaxxer|mysql)|org\\.(springframework|apache|hibernate|postgresql|mariadb|h2)|reactor|okhttp3|okio"
@@ -14,9 +21,9 @@ final class PageText {
 
     private PageText() {}
 
-    /** Returns the end of a sentence that explains how to perform an action without the page. */
+    /** Returns the end of a sentence that explains how to perform an action without the dashboard. */
     static String endpointHint(String id) {
-        return "enable and call the Actuator endpoint " + id + ".";
+        return "enable and call the Actuator endpoint " + id + ". " + BUTTON_HINT;
     }
 
     static String endpointHint(String id, String node) {
@@ -46,5 +53,16 @@ final class PageText {
                 .map(frame -> frame.getClassName().replaceFirst(".*[.$](?=\\D)", "") + "." + frame.getMethodName())
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns the lines that describe a message in the details of a problem. */
+    static Map<String, String> details(MessageContent content) {
+        Map<String, String> details = new LinkedHashMap<>();
+        details.put("Key", Objects.toString(content.key(), ""));
+        details.put("Type", Objects.toString(content.type(), ""));
+        details.put("Payload", Objects.toString(content.payload(), DataFilter.PLACEHOLDER));
+        details.put("Headers", Objects.toString(content.headers(), ""));
+        details.values().removeIf(String::isEmpty);
+        return details;
     }
 }

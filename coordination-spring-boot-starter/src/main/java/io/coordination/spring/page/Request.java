@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A request for an instance to return its {@link Snapshot}, report its jobs, or run an action. Release 0.2 also reads
  * this JSON.
  *
- * @param search the text to find in the name and key of a lock; empty for all locks
+ * @param search the text to find in locks, operations, dead letters and events; empty for no search
  * @param awaited the ids of the locks that other instances are waiting for
  * @param action the action to run; null for other requests
  * @param user the user who requested the action
@@ -22,7 +22,7 @@ record Request(
         String user,
         @Nullable String job) {
 
-    /** The maximum number of jobs in a response and on the page. */
+    /** The maximum number of jobs in a response and on the dashboard. */
     static final int MAX_JOBS = 1_000;
 
     static Request forSnapshot(String search, Set<String> awaited) {

@@ -3,18 +3,23 @@ package io.coordination.spring.page;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.coordination.cache.internal.CacheCounts;
 import io.coordination.cache.internal.ClearReason;
+import io.coordination.lock.Resource;
 import io.coordination.spring.actuate.Diagnosis;
+import io.coordination.spring.actuate.internal.ApplicationData;
+import io.coordination.spring.actuate.internal.ApplicationData.Kind;
+import io.coordination.spring.actuate.internal.MessageContent;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one instance, as sent to the instance that serves the page. Times are ages in milliseconds, because
+ * The state of one instance, as sent to the instance that serves the dashboard. Times are ages in milliseconds, because
  * clocks may differ. Release 0.2 reads and writes the same JSON, so fields must never be renamed.
  *
  * @param actionToken the token that must be sent with each action; null if actions are disabled
@@ -26,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param jobGroup the same for instances with the same jobs; null if the instance has no jobs
  * @param activity null if the instance runs release 0.2
  * @param caches null if the instance runs release 0.3 or older
+ * @param matches null without a search, and if the instance runs release 0.3 or older
  */
 record Snapshot(
         String node,
@@ -45,10 +51,11 @@ record Snapshot(
         @Nullable Long recovered,
         @Nullable String jobGroup,
         @Nullable Activity activity,
-        @Nullable List<CacheRow> caches) {
+        @Nullable List<CacheRow> caches,
+        @Nullable Matches matches) {
 
     /**
-     * Returns a copy for a page whose actions are disabled. Such a page must not expose the tokens of other instances.
+     * Returns a copy for a dashboard whose actions are disabled. Such a dashboard must not expose the tokens of other instances.
      */
     Snapshot withoutActions() {
         return new Snapshot(
@@ -79,7 +86,54 @@ record Snapshot(
                 recovered,
                 jobGroup,
                 activity,
-                caches);
+                caches,
+                matches);
+    }
+
+    /** Returns a copy with only the accepted locks and permits. */
+    Snapshot withLocks(Predicate<Resource> isAccepted) {
+        return new Snapshot(
+                node,
+                version,
+                actionToken,
+                held,
+                waiting,
+                links,
+                locks.stream()
+                        .filter(lock -> isAccepted.test(Resource.of(lock.name, lock.key)))
+                        .toList(),
+                permits == null
+                        ? null
+                        : permits.stream()
+                                .filter(lock -> isAccepted.test(Resource.of(lock.name, lock.key)))
+                                .toList(),
+                leaders,
+                operations,
+                states,
+                deadLetters,
+                timeline,
+                problems,
+                recovered,
+                jobGroup,
+                activity,
+                caches,
+                matches);
+    }
+
+    /** The rows that a search has found in the memory of an instance, apart from its current locks. */
+    record Matches(
+            List<EndedLock> endedLocks,
+            List<Operation> operations,
+            List<DeadLetterRow> deadLetters,
+            List<Event> events) {}
+
+    /** @param millis how long the lock was held */
+    record EndedLock(
+            String node, String name, @ApplicationData String key, String since, long millis, String end) {
+
+        boolean matches(Search search) {
+            return search.isIn(name + " " + key);
+        }
     }
 
     record Link(
@@ -141,13 +195,24 @@ record Snapshot(
             long millis,
             @Nullable Action action) {}
 
+    /**
+     * @param state the outcome, if the operation has ended
+     * @param id null if the instance runs release 0.3 or older
+     */
     record Operation(
             String node,
             String name,
-            String key,
+            @ApplicationData String key,
             String state,
             long millis,
-            @Nullable String thread) {}
+            @Nullable String thread,
+            @ApplicationData @Nullable String id,
+            @ApplicationData(Kind.FAILURE) @Nullable String failure) {
+
+        boolean matches(Search search) {
+            return search.isIn(name, key, id, failure);
+        }
+    }
 
     record State(String node, String name, String state, long version) {}
 
@@ -165,14 +230,28 @@ record Snapshot(
         }
     }
 
-    record DeadLetterRow(String node, String subscriber, String topic, String message, String failure) {}
+    /** @param content null if the instance runs release 0.3 or older */
+    record DeadLetterRow(
+            String node,
+            String subscriber,
+            String topic,
+            String message,
+            @ApplicationData(Kind.FAILURE) String failure,
+            @Nullable MessageContent content) {
+
+        boolean matches(Search search) {
+            return search.isIn(subscriber, topic, failure)
+                    || search.isInContent(content)
+                    || search.isMessageId(message);
+        }
+    }
 
     record Event(String node, long millis, String text) {}
 
     /**
      * @param id an id that stays the same while the problem lasts
      * @param remedy the advice for the operator, which must make sense without the action
-     * @param alternative how to perform the action without the page; shown if the page does not offer the action
+     * @param alternative how to perform the action without the dashboard; shown if the dashboard does not offer the action
      */
     record Problem(
             String id,
@@ -201,7 +280,8 @@ record Snapshot(
             return of(
                     section + " " + node,
                     node + " cannot read " + subject + ".",
-                    "Check the " + source + ". Until it responds, the page shows the last values read by " + node + ".",
+                    "Check the " + source + ". Until it responds, the dashboard shows the last values read by " + node
+                            + ".",
                     Map.of("Failure", failure, "Last read", Objects.toString(readAt, "never")));
         }
     }

@@ -16,6 +16,8 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.LockTotals;
+import io.coordination.spring.actuate.OperationHistory;
+import io.coordination.spring.actuate.internal.MessageContent;
 import io.coordination.spring.actuate.internal.Phrases;
 import io.coordination.spring.actuate.internal.WorkProblems;
 import io.coordination.spring.internal.cache.CoordinatedCaches;
@@ -24,7 +26,6 @@ import io.coordination.spring.page.Snapshot.DeadLetterRow;
 import io.coordination.spring.page.Snapshot.Link;
 import io.coordination.spring.page.Snapshot.Problem;
 import io.coordination.state.AtomicStateManager;
-import io.coordination.work.internal.Headers;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +57,9 @@ record SnapshotReader(
     Snapshot read(Request request, int maxRows) {
         List<LockStatus> statuses = locks.locks().locks();
         LockTotals totals = LockTotals.of(statuses);
+        LockTotals ofApplication = LockTotals.of(statuses.stream()
+                .filter(lock -> !LockReader.isInternal(lock.resource().name()))
+                .toList());
         List<PermitStatus> permits = locks.locks().permits();
         List<DeadLetter> deadLetters = beansOfType(KeptDeadLetters.class)
                 .flatMap(deadLetterStore -> deadLetterStore.inMemory().stream())
@@ -64,23 +68,13 @@ record SnapshotReader(
                 node,
                 version,
                 token,
-                totals.held(),
-                totals.waiting(),
+                ofApplication.held(),
+                ofApplication.waiting(),
                 links(),
                 locks.read(withoutPermitWaiters(statuses, permits), request, maxRows),
                 locks.readPermits(permits, request, maxRows),
                 leaders(),
-                beansOfType(AtomicOperationExecutor.class)
-                        .flatMap(executor -> executor.operations().stream())
-                        .limit(maxRows)
-                        .map(operation -> new Snapshot.Operation(
-                                node,
-                                operation.name(),
-                                settings.display(operation.key()),
-                                operation.state().name().toLowerCase(Locale.ROOT),
-                                operation.waited().plus(operation.ran()).toMillis(),
-                                operation.thread()))
-                        .toList(),
+                currentOperations().limit(maxRows).toList(),
                 beansOfType(AtomicStateManager.class)
                         .limit(maxRows)
                         .map(manager -> new Snapshot.State(
@@ -88,14 +82,9 @@ record SnapshotReader(
                         .toList(),
                 deadLetters.stream()
                         .skip(Math.max(0, deadLetters.size() - maxRows))
-                        .map(deadLetter -> new DeadLetterRow(
-                                node,
-                                deadLetter.subscriber(),
-                                deadLetter.topic(),
-                                deadLetter.id().toString(),
-                                settings.display(deadLetter.cause())))
+                        .map(deadLetter -> toRow(deadLetter, Search.ALL))
                         .toList(),
-                timeline.latest(node, maxRows),
+                timeline.latest(node, Search.ALL, maxRows),
                 Stream.of(
                                 diagnosis.findings(totals).stream().map(this::problem),
                                 deadLetterProblems(deadLetters),
@@ -115,7 +104,71 @@ record SnapshotReader(
                         .flatMap(caches -> caches.counts().entrySet().stream())
                         .limit(maxRows)
                         .map(cache -> Snapshot.CacheRow.of(node, cache.getKey(), cache.getValue()))
-                        .toList());
+                        .toList(),
+                request.search().isEmpty() ? null : find(new Search(request.search()), deadLetters, maxRows));
+    }
+
+    private Snapshot.Matches find(Search search, List<DeadLetter> deadLetters, int maxRows) {
+        return new Snapshot.Matches(
+                locks.endedLocks()
+                        .filter(row -> row.matches(search))
+                        .limit(maxRows)
+                        .toList(),
+                Stream.concat(currentOperations(), endedOperations())
+                        .filter(row -> row.matches(search))
+                        .limit(maxRows)
+                        .toList(),
+                deadLetters.stream()
+                        .map(letter -> toRow(letter, search))
+                        .filter(row -> row.matches(search))
+                        .limit(maxRows)
+                        .toList(),
+                timeline.latest(node, search, maxRows));
+    }
+
+    private Stream<Snapshot.Operation> currentOperations() {
+        return beansOfType(AtomicOperationExecutor.class)
+                .flatMap(executor -> executor.operations().stream())
+                .map(operation -> new Snapshot.Operation(
+                        node,
+                        operation.name(),
+                        settings.display(operation.key()),
+                        operation.state().name().toLowerCase(Locale.ROOT),
+                        operation.waited().plus(operation.ran()).toMillis(),
+                        operation.thread(),
+                        settings.display(operation.id()),
+                        null));
+    }
+
+    private Stream<Snapshot.Operation> endedOperations() {
+        return beansOfType(OperationHistory.class)
+                .flatMap(history -> history.newestFirst().stream())
+                .map(settings.filter()::apply)
+                .map(operation -> new Snapshot.Operation(
+                        node,
+                        operation.name(),
+                        "",
+                        operation.outcome(),
+                        operation.waited().plus(operation.ran()).toMillis(),
+                        null,
+                        settings.display(operation.id()),
+                        operation.failure()));
+    }
+
+    private DeadLetterRow toRow(DeadLetter letter, Search search) {
+        return new DeadLetterRow(
+                node,
+                letter.subscriber(),
+                letter.topic(),
+                letter.id().toString(),
+                settings.display(letter.cause()),
+                contentOf(letter, search));
+    }
+
+    private MessageContent contentOf(DeadLetter letter, Search search) {
+        return settings.filter()
+                .apply(MessageContent.of(letter.payload(), letter.headers()))
+                .excerpt(search.text());
     }
 
     /**
@@ -192,13 +245,7 @@ record SnapshotReader(
 
                     Map<String, String> details = new LinkedHashMap<>();
                     details.put("Last message", last.id() + ", after " + last.attempts() + " attempts");
-                    details.put(
-                            "Payload",
-                            settings.display(new String(last.payload().bytes(), StandardCharsets.UTF_8)));
-                    Headers headers = Headers.of(last.headers()).withoutOwn();
-                    if (!headers.isEmpty()) {
-                        details.put("Headers", settings.display(headers.toString()));
-                    }
+                    details.putAll(PageText.details(contentOf(last, Search.ALL)));
                     details.put(
                             "Stack",
                             String.join("\n", PageText.stack(last.cause().getStackTrace())));
@@ -232,7 +279,7 @@ record SnapshotReader(
                     "Fix the cause. The work of the operation still has to be undone.",
                     Map.of("Stack", String.join("\n", PageText.stack(failure.getStackTrace()))),
                     report.again() == null ? null : Action.of(Action.RETRY_IN_MEMORY_ROLLBACK, node, number, token),
-                    "Undo it by hand.");
+                    "Undo it by hand." + (report.again() == null ? "" : " " + PageText.BUTTON_HINT));
         });
     }
 }

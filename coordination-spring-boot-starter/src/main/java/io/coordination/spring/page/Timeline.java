@@ -20,9 +20,11 @@ import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,12 +57,18 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
         entries.add(new Entry(time.nanos(), text));
     }
 
-    List<Event> latest(String node, int limit) {
+    /** Returns the newest events. Repetitions do not count towards the limit, so that they displace no other event. */
+    List<Event> latest(String node, Search search, int limit) {
         List<Entry> recentEntries = entries.newestFirst();
         long now = time.nanos();
-        return recentEntries.stream()
-                .filter(entry -> now - entry.at < MAX_AGE_NANOS)
+        Set<String> texts = recentEntries.stream()
+                .map(Entry::text)
+                .filter(search::isIn)
+                .distinct()
                 .limit(limit)
+                .collect(Collectors.toSet());
+        return recentEntries.stream()
+                .filter(entry -> now - entry.at < MAX_AGE_NANOS && texts.contains(entry.text))
                 .map(entry -> new Event(node, (now - entry.at) / 1_000_000, entry.text))
                 .toList();
     }
@@ -71,7 +79,8 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
 
     @Override
     public void ended(EndedLease lease) {
-        if (lease.heldFor().compareTo(settings.slow()) >= 0) {
+        if (lease.heldFor().compareTo(settings.slow()) >= 0
+                && !LockReader.isInternal(lease.resource().name())) {
             add(settings.display(lease.resource()) + " was held for "
                     + Phrases.duration(lease.heldFor().toMillis()) + ".");
         }
@@ -113,7 +122,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
             }
             return;
         }
-        add("A rollback of " + report.name() + " failed.");
+        add("The rollback of " + Phrases.operation(report.name(), settings.display(report.id())) + " failed.");
         // Durable rollbacks are not kept here, because the journal retries them and lists them until they succeed
         if (!report.isDurable()) {
             long number = rollbackSequence.incrementAndGet();

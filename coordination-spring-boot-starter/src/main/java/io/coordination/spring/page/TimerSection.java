@@ -2,6 +2,7 @@ package io.coordination.spring.page;
 
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.internal.DatabaseCalls;
+import io.coordination.spring.actuate.internal.MessageContent;
 import io.coordination.spring.actuate.internal.SharedQuery;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
@@ -15,7 +16,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** The dashboard's timers and their actions. All instances share them, so only the one that serves the page reads them. */
+/** The dashboard's timers and their actions. All instances share them, so only the one that serves the dashboard reads them. */
 final class TimerSection {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.durable");
@@ -24,16 +25,24 @@ final class TimerSection {
 
     /**
      * @param pending null until the timers have been counted
-     * @param rows the timers that are due first, or those with the id of a search
-     * @param searchProblem null unless the search has failed
+     * @param rows the timers that are due first
      */
-    record Rows(
-            @Nullable Long pending,
-            List<Row> rows,
-            @Nullable String searchProblem) {}
+    record Rows(@Nullable Long pending, List<Row> rows) {}
 
     /** @param millis the time until the timer is due, which is negative afterwards */
-    record Row(String topic, String id, String dueAt, long millis, boolean late, List<Action> actions) {}
+    record Row(
+            String topic,
+            String id,
+            String dueAt,
+            long millis,
+            boolean late,
+            MessageContent content,
+            List<Action> actions) {
+
+        boolean matches(Search search) {
+            return search.isIn(topic, id) || search.isInContent(content);
+        }
+    }
 
     /** @param rows null if the application uses no timers */
     record Report(@Nullable Rows rows, List<Problem> problems) {
@@ -53,12 +62,11 @@ final class TimerSection {
         this.token = token;
         this.settings = settings;
         this.first = new SharedQuery<>(
-                "database", () -> timers.store.list(MAX_ROWS), List.of(), time, settings.hideData(), log);
-        this.calls = new DatabaseCalls(settings.hideData(), log);
+                "database", () -> timers.store.list(MAX_ROWS), List.of(), time, settings.filter(), log);
+        this.calls = new DatabaseCalls(settings.filter(), log);
     }
 
-    /** @param id the id to search for, or an empty text */
-    Report report(String id) {
+    Report report() {
         if (!timers.isActive()) {
             return Report.NONE;
         }
@@ -66,11 +74,8 @@ final class TimerSection {
         SharedQuery.Reading<List<StoredTimer>> reading = first.read();
         List<StoredTimer> due = reading.value();
         Long pending = due.size() < MAX_ROWS ? Long.valueOf(due.size()) : count;
-        Rows rows = id.isEmpty()
-                ? new Rows(pending, toRows(due), null)
-                : calls.read(
-                        () -> new Rows(pending, toRows(timers.search(id)), null),
-                        failure -> new Rows(pending, List.of(), failure));
+        Rows rows = new Rows(
+                pending, due.stream().map(timer -> toRow(timer, Search.ALL)).toList());
         String failure = reading.problem();
         return new Report(
                 rows,
@@ -96,11 +101,20 @@ final class TimerSection {
                 Map.of("Id", settings.display(timer.id()), "Due", timer.dueAt().toString()));
     }
 
-    private List<Row> toRows(List<StoredTimer> stored) {
-        return stored.stream().map(this::toRow).toList();
+    /** Returns the timers with exactly this id, however many timers there are. Blocks. */
+    List<StoredTimer> findById(String id) {
+        return timers.isActive() ? timers.search(id) : List.of();
     }
 
-    private Row toRow(StoredTimer timer) {
+    /** Returns a page of all timers, beginning with those that are due first. Blocks. */
+    List<StoredTimer> listAfter(@Nullable StoredTimer last, int maximum) {
+        if (!timers.isActive()) {
+            return List.of();
+        }
+        return last == null ? timers.store.list(maximum) : timers.store.listAfter(last, maximum);
+    }
+
+    Row toRow(StoredTimer timer, Search search) {
         String id = settings.display(timer.id());
         // The topic and the id are there for the audit log
         String target = String.join(Action.SEPARATOR, timer.topic(), id, timer.handle());
@@ -110,6 +124,9 @@ final class TimerSection {
                 timer.dueAt().toString(),
                 timer.dueIn().toMillis(),
                 isLate(timer),
+                settings.filter()
+                        .apply(MessageContent.of(timer.payload(), timer.headers()))
+                        .excerpt(search.text()),
                 Action.offered(
                         Action.of(Action.FIRE_TIMER, node, target, token),
                         Action.of(Action.CANCEL_TIMER, node, target, token)));

@@ -9,7 +9,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.util.MimeTypeUtils;
 
 /**
- * Replaces the page in an application without Jackson. Startup does not fail, because the application may simply be
+ * Replaces the dashboard in an application without Jackson. Startup does not fail, because the application may simply be
  * exposing all endpoints.
  *
  * @hidden
@@ -20,9 +20,9 @@ public final class UnavailablePage {
 
     private static final int NOT_IMPLEMENTED = 501;
     private static final String REASON = "The endpoint \"" + CoordinationPageEndpoint.ID
-            + "\" is exposed, but cannot show the page without Jackson. " + JsonLibrary.MISSING_DEPENDENCY_HINT;
+            + "\" is exposed, but cannot show the dashboard without Jackson. " + JsonLibrary.MISSING_DEPENDENCY_HINT;
 
-    /** Creates the endpoint and logs why the page is unavailable. */
+    /** Creates the endpoint and logs why the dashboard is unavailable. */
     public UnavailablePage() {
         LoggerFactory.getLogger("io.coordination.page").warn(REASON);
     }

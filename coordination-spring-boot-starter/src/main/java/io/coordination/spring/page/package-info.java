@@ -1,4 +1,4 @@
-/** The Actuator page that shows all instances. */
+/** The dashboard that shows all instances. */
 @NullMarked
 package io.coordination.spring.page;
 

@@ -14,7 +14,7 @@ const DATABASE_ACTIONS = {
   redeliver: ['Redeliver', 'The listener receives this message again, with new attempts.'],
   'redeliver-all': ['Redeliver all', 'The listener receives all its stored dead letters again, with new attempts.'],
   discard: ['Discard', 'This dead letter is deleted, and the listener never handles its message. This cannot be undone.'],
-  'discard-all': ['Discard all', 'All stored dead letters of the listener are deleted, including those that the page does not show. This cannot be undone.'],
+  'discard-all': ['Discard all', 'All stored dead letters of the listener are deleted, including those that the dashboard does not show. This cannot be undone.'],
   retire: ['Retire', 'The backlog of the listener is deleted, and no further messages are kept for it. This cannot be undone.'],
   'pause-job': ['Pause', 'No run begins on any instance until the job is resumed. A run in progress continues.'],
   'resume-job': ['Resume', 'The job runs again from its next tick. The ticks of the pause are not caught up.'],
@@ -33,7 +33,7 @@ async function request(query, options = {}) {
   return response.json();
 }
 
-/** The header with the CSRF token of Spring Security, from the page or from its cookie. */
+/** The header with the CSRF token of Spring Security, from the dashboard or from its cookie. */
 function csrf() {
   const cookie = document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]*)/);
   const [name, value] = byId('csrf').content.split(' ');

@@ -1,10 +1,14 @@
 // The status line, the navigation and the refresh.
 
 const REFRESH_MILLIS = 5000;
+/** An instance reports at most this many rows of each kind. */
+const MAX_ROWS_PER_INSTANCE = 16;
 let timer;
 let latestRequest = 0;
 /** The name of the job whose history is open. */
 let openJob = '';
+/** The text of the current search, which differs from the field while the user types. */
+let searchText = '';
 
 function verdict(text, kind) {
   byId('status').className = kind;
@@ -24,9 +28,10 @@ function facts({ instances, scheduledJobs, durableOperations, durableListeners }
   ].filter(Boolean).map((text) => element('li', {}, text));
 }
 
-function source({ askedAt, charts: { withoutData } }) {
+function source({ askedAt, readOnly, charts: { withoutData } }) {
   const missing = withoutData.length ? ` The charts leave out ${instanceList(withoutData)} (release 0.2).` : '';
-  return `Sums over all instances, collected by ${askedAt} at ${new Date().toLocaleTimeString()}.${missing}`;
+  const actions = readOnly ? ' Actions are off: they need coordination.page.actions=true and unrestricted access.' : '';
+  return `Sums over all instances, collected by ${askedAt} at ${new Date().toLocaleTimeString()}.${missing}${actions}`;
 }
 
 function navigation(problemCount) {
@@ -34,18 +39,38 @@ function navigation(problemCount) {
     element('a', { key: id, href: `#${id}` }, name, name === 'Problems' ? badge(problemCount, 'bad') : null));
 }
 
-function draw(all) {
+function drawStatus(all) {
   const problems = all.problems.length;
   verdict(problems ? count(problems, 'problem') : 'No problems', problems ? 'bad' : 'good');
   update(byId('facts'), facts(all));
   update(byId('charts'), charts(all.charts));
   byId('seen').textContent = source(all);
-  Object.entries(sections(all)).forEach(([id, nodes]) => {
-    update(byId(id), nodes);
-    byId(id).closest('.card')?.toggleAttribute('hidden', !nodes.length);
+}
+
+function drawSearchStatus({ found: { gaps, ...lists }, locks, permits, instances, dataHidden }) {
+  const sizes = [locks, permits, ...Object.values(lists)].map((rows) => rows.length);
+  const silent = instances.filter((it) => !it.answers).map((it) => it.node);
+  verdict(`${count(sum(sizes, (size) => size), 'result')} for “${searchText}”`, 'busy');
+  update(byId('facts'), [
+    ...gaps,
+    silent.length && `${instanceList(silent)} did not respond.`,
+    Math.max(...sizes) >= MAX_ROWS_PER_INSTANCE && 'There may be more. Search for a longer text.',
+    dataHidden && 'Keys, ids and payloads are hidden, and were not searched.',
+  ].filter(Boolean).map((text) => element('li', {}, text)));
+  update(byId('charts'), []);
+  byId('seen').textContent = `Searched at ${new Date().toLocaleTimeString()}. Press Enter to search again, or clear the field to see everything.`;
+}
+
+function draw(all) {
+  (all.found ? drawSearchStatus : drawStatus)(all);
+  const content = all.found ? searchSections(all) : sections(all);
+  document.querySelectorAll('#problems, .card > div[id]').forEach((container) => {
+    const nodes = content[container.id] ?? [];
+    update(container, nodes);
+    container.closest('.card')?.toggleAttribute('hidden', !nodes.length);
   });
-  document.querySelectorAll('section').forEach((section) => { section.hidden = !section.querySelector('.card:not([hidden])'); });
-  update(byId('navigation'), navigation(problems));
+  document.querySelectorAll('section + section').forEach((section) => { section.hidden = !section.querySelector('.card:not([hidden])'); });
+  update(byId('navigation'), navigation(all.problems.length));
   update(byId('runs'), runs(all.scheduledJobs?.jobs.find((it) => it.name === openJob)));
 }
 
@@ -59,7 +84,7 @@ function showHistory(name) {
 async function refresh() {
   clearTimeout(timer);
   const thisRequest = ++latestRequest;
-  const all = await request(`?${new URLSearchParams({ search: byId('search').value.trim(), job: openJob, timer: byId('timer-id').value })}`).catch((failure) => failure);
+  const all = await request(`?${new URLSearchParams({ search: searchText, job: openJob })}`).catch((failure) => failure);
   if (thisRequest !== latestRequest) return;
   timer = setTimeout(refreshIfWatched, REFRESH_MILLIS);
   if (all instanceof Error) {
@@ -69,13 +94,23 @@ async function refresh() {
   }
 }
 
+/** A search reads many rows of the database, so it is repeated only on request. */
 function refreshIfWatched() {
-  if (byId('live').checked && !document.hidden) refresh();
+  if (byId('live').checked && !document.hidden && !searchText) refresh();
+}
+
+function search() {
+  const text = byId('search').value.trim();
+  if (text !== searchText) scrollTo(0, 0);
+  searchText = text;
+  return refresh();
 }
 
 byId('no').onclick = () => byId('confirmation').close();
 byId('close').onclick = () => byId('history').close();
 byId('history').onclose = () => { openJob = ''; };
-byId('search').onchange = byId('timer-id').onchange = refresh;
+byId('search').onchange = search;
+byId('search').oninput = ({ target }) => { if (!target.value) search(); };
+byId('search').onkeydown = ({ key, target }) => { if (key === 'Enter' && target.value.trim() === searchText) search(); };
 byId('live').onchange = document.onvisibilitychange = refreshIfWatched;
 refresh();

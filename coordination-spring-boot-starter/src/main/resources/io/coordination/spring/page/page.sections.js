@@ -38,26 +38,34 @@ function lock({ id, lock, heldBy, millis, waiting, waiters, details, action }) {
   return element('article', { key: id }, disclosure(graph, details, button(action, `${lock}.`)));
 }
 
-/** The card has the search field, so it stays while that is in use. */
-function locks(all) {
-  const search = byId('search');
-  if (all.length) return all.map(lock);
-  return search.value || search === document.activeElement ? [note('No matching lock is held or awaited.')] : [];
-}
+const endedLocks = (all) => table('Recently held locks', all, {
+  Lock: (it) => `${it.name} ${it.key}`.trim(),
+  Instance: (it) => it.node,
+  Acquired: (it) => date(it.since),
+  'Held for': (it) => time(it.millis),
+  End: (it) => badge(it.end, it.end === 'released' ? 'plain' : 'bad'),
+});
 
-function timers({ pending, rows, searchProblem }) {
-  const isSearch = byId('timer-id').value;
-  if (!rows.length) return [note(searchProblem ?? (isSearch ? 'No pending timer has this id.' : 'No timer is pending.'))];
-  return [
-    ...table('Timers', rows, {
-      Id: (it) => it.id,
-      Topic: (it) => it.topic,
-      Due: (it) => date(it.dueAt),
-      State: (it) => (it.late ? badge(`${time(-it.millis)} late`, 'bad') : `in ${time(Math.max(0, it.millis))}`),
-      Actions: (it) => buttons(it.actions, `Timer ${it.id} of the topic ${it.topic}.`),
-    }),
-    ...(!isSearch && pending > rows.length ? [note(`The first ${rows.length} of ${count(pending, 'timer')}.`)] : []),
-  ];
+/** An instance of release 0.3 sends no content. */
+const contentTitle = (content) => [content?.type, content?.key && `key ${content.key}`].filter(Boolean).join(', ');
+
+const messageContent = ({ content, message }) => element('span', { class: 'content' },
+  contentTitle(content),
+  content ? element('code', {}, content.payload ?? '(hidden)') : null,
+  ...[content?.headers, message].filter(Boolean).map((text) => element('span', { class: 'quiet' }, text)));
+
+const timerTable = (rows) => table('Timers', rows, {
+  Id: (it) => it.id,
+  Topic: (it) => it.topic,
+  Message: messageContent,
+  Due: (it) => date(it.dueAt),
+  State: (it) => (it.late ? badge(`${time(-it.millis)} late`, 'bad') : `in ${time(Math.max(0, it.millis))}`),
+  Actions: (it) => buttons(it.actions, `Timer ${it.id} of the topic ${it.topic}.`),
+});
+
+function timers({ pending, rows }) {
+  if (!rows.length) return [note('No timer is pending.')];
+  return [...timerTable(rows), ...(pending > rows.length ? [note(`The first ${rows.length} of ${count(pending, 'timer')}.`)] : [])];
 }
 
 const permits = (all) => table('Permits', all, {
@@ -82,7 +90,7 @@ const scheduledJobs = ({ jobs, complete }) => [
   ...table('Jobs', jobs, {
     Job: (it) => it.name,
     State: jobState,
-    Schedules: (it) => it.schedules.join(', '),
+    Schedules: (it) => element('span', { title: it.schedules.join('; ') }, it.scheduleText ?? it.schedules.join('; ')),
     Instances: (it) => it.instances,
     'Last run': ({ lastRun }) => lastRun && element('span', {}, `${date(lastRun.startedAt)} on ${lastRun.instance} `, outcome(lastRun)),
     'Last success': (it) => it.lastSuccess && date(it.lastSuccess),
@@ -118,13 +126,15 @@ const durableOperations = ({ now, stuck }) => [
   }),
 ];
 
-const operations = (all) => table('Running and queued operations', all, {
+const operations = (label, all) => table(label, all, {
   Operation: (it) => it.name,
+  Id: (it) => it.id,
   Key: (it) => it.key,
   Instance: (it) => it.node,
-  State: (it) => badge(it.state, it.state === 'running' ? 'busy' : 'plain'),
-  Age: (it) => time(it.millis),
+  State: (it) => badge(it.state, it.failure ? 'bad' : it.state === 'running' ? 'busy' : 'plain'),
+  Duration: (it) => time(it.millis),
   Thread: (it) => it.thread,
+  Failure: (it) => it.failure,
 });
 
 const durableListeners = (all) => table('Durable listeners', all, {
@@ -139,15 +149,21 @@ const durableListeners = (all) => table('Durable listeners', all, {
   Actions: (it) => buttons(it.actions, `${it.listener} of ${it.topic}: backlog ${it.messages}, dead letters ${it.deadLetters}.`),
 });
 
+const messages = (all) => table('Durable messages', all, {
+  Message: messageContent,
+  Topic: (it) => it.topic,
+  'Waiting for': (it) => it.pendingFor.join(', ') || 'no listener',
+});
+
 /** Only stored dead letters have a time and actions. */
 const deadLetters = (label, all) => table(label, all, {
-  Message: (it) => it.message,
+  Message: messageContent,
   Topic: (it) => it.topic,
   Listener: (it) => it.subscriber,
   Instance: (it) => it.node,
   Failed: (it) => it.at && date(it.at),
   Failure: (it) => it.failure,
-  Actions: (it) => buttons(it.actions ?? [], `${it.message} for ${it.subscriber}.`),
+  Actions: (it) => buttons(it.actions ?? [], `${contentTitle(it.content)} ${it.content?.payload ?? it.message} for ${it.subscriber}.`.trim()),
 });
 
 const caches = (all) => table('Caches', all, {
@@ -188,6 +204,7 @@ function events(all, instanceCount) {
   return table('Events', all, {
     Event: (it) => it.text,
     When: (it) => `${time(it.millis)} ago`,
+    Repeated: (it) => (it.times > 1 ? `${it.times} times in ${time(it.firstMillis - it.millis)}` : ''),
     'Reported by': ({ nodes }) => (nodes.length > 1 && nodes.length === instanceCount ? 'all instances' : instanceList(nodes)),
   });
 }
@@ -196,11 +213,11 @@ function events(all, instanceCount) {
 const sections = (all) => ({
   problems: all.problems.map(problem),
   contendedLocks: contendedLocks(all.contendedLocks),
-  locks: locks(all.locks),
+  locks: all.locks.map(lock),
   permits: permits(all.permits),
   scheduledJobs: all.scheduledJobs ? scheduledJobs(all.scheduledJobs) : [],
   durableOperations: all.durableOperations ? durableOperations(all.durableOperations) : [],
-  operations: operations(all.operations),
+  operations: operations('Running and queued operations', all.operations),
   durableListeners: durableListeners(all.durableListeners),
   storedDeadLetters: deadLetters('Stored dead letters', all.storedDeadLetters),
   deadLetters: deadLetters('Dead letters in memory', all.deadLetters),
@@ -210,4 +227,18 @@ const sections = (all) => ({
   leaders: leaders(all.leaders),
   states: states(all.states),
   events: events(all.events, all.instances.length),
+});
+
+/** The content of the cards during a search. */
+const searchSections = ({ found, ...all }) => ({
+  locks: all.locks.map(lock),
+  permits: permits(all.permits),
+  endedLocks: endedLocks(found.endedLocks),
+  durableOperations: durableOperations({ stuck: found.stuckOperations }),
+  foundOperations: operations('Current and recent operations', found.operations),
+  messages: messages(found.messages),
+  storedDeadLetters: deadLetters('Stored dead letters', found.storedDeadLetters),
+  deadLetters: deadLetters('Dead letters in memory', found.deadLetters),
+  timers: timerTable(found.timers),
+  events: events(found.events, all.instances.length),
 });

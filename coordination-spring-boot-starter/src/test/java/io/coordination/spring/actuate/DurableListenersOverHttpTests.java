@@ -8,12 +8,17 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.PublishOptions;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.timer.Timers;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -144,6 +149,11 @@ class DurableListenersOverHttpTests {
         startWeb(ENABLE_ACTIONS);
         Shipping shipping = startWorker("--logging.level.io.coordination=off").getBean(Shipping.class);
         failToShip(web, 1_050);
+        JsonNode found = search("secret+1049");
+        assertThat(found.path("storedDeadLetters").findValuesAsString("key")).containsExactly("key of secret 1049");
+        assertThat(found.findValues("pendingFor")).allMatch(JsonNode::isEmpty);
+        assertThat(search("secret").path("storedDeadLetters")).hasSize(50);
+        assertThat(search("%25'%00").values()).allMatch(JsonNode::isEmpty);
 
         post("deadletters", ALL_SHIPPING_DEAD_LETTERS);
         eventually(() -> assertThat(auditedTypes()).containsExactly("DEAD_LETTERS_GIVEN_AGAIN"));
@@ -180,6 +190,7 @@ class DurableListenersOverHttpTests {
                     .map(Gauge::value)
                     .containsExactly(2.0);
         });
+        assertThat(search("secret+1").at("/messages/0/pendingFor/0").asString()).isEqualTo("shipping");
         assertThat(post("retirelistener", RETIRE_SHIPPING).path("retired").asBoolean())
                 .isTrue();
         assertThat(post("retirelistener", RETIRE_SHIPPING).path("outcome").asString())
@@ -203,11 +214,30 @@ class DurableListenersOverHttpTests {
 
     @Test
     void dataIsHiddenAndActionsAreDisabledByDefault() throws Exception {
-        startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=read-only");
+        startWeb(
+                "--coordination.page.hide-data=true",
+                "--management.endpoint.deadletters.access=read-only",
+                "--management.endpoint.lockrelease.access=unrestricted");
         startWorker("--coordination.page.hide-data=true");
         failToShip(web, 1);
 
-        for (String endpoint : List.of("coordination", "coordinationpage", "deadletters")) {
+        publish(web, "returns", 1);
+        web.getBean(Timers.class).publishAfter("sales", "secret", "secret", Duration.ofHours(1));
+        var unused = web.getBean(DistributedLockManager.class)
+                .acquire(Resource.of("order", "secret"), LockOptions.defaults());
+        assertThat(post("lockrelease", "{\"name\": \"order\", \"key\": \"secret\"}")
+                        .toString())
+                .contains("The lock is released")
+                .doesNotContain("secret");
+
+        assertThat(search("secret").values()).isNotEmpty().allMatch(JsonNode::isEmpty);
+        assertThat(search("sales").path("timers")).hasSize(1);
+        for (String endpoint : List.of(
+                "coordination",
+                "coordinationpage",
+                "coordinationpage?search=r",
+                "deadletters",
+                "health/coordination")) {
             eventually(() -> assertThat(get(endpoint).toString())
                     .contains("IllegalStateException")
                     .doesNotContain("secret"));
@@ -253,6 +283,7 @@ class DurableListenersOverHttpTests {
             assertThat(get("coordination").at("/durable/problem").asString()).isEqualTo(failure);
             assertThat(page().path("problems").findValuesAsString("Failure")).containsExactly(failure);
         });
+        assertThat(search("7").at("/gaps/0").asString()).isEqualTo("The search is incomplete. " + failure);
         assertThat(get("deadletters").toString()).isEqualTo("{\"problem\":\"" + failure + "\"}");
         assertThat(post("deadletters", ALL_SHIPPING_DEAD_LETTERS)
                         .path("outcome")
@@ -280,7 +311,7 @@ class DurableListenersOverHttpTests {
                         "coordination.messages.topics.sales.publish=durable",
                         "coordination.messages.topics.returns.publish=durable",
                         "management.endpoint.health.show-details=always",
-                        "management.endpoints.web.exposure.include=coordination,coordinationpage,deadletters,health,retirelistener")
+                        "management.endpoints.web.exposure.include=coordination,coordinationpage,deadletters,health,lockrelease,retirelistener")
                 .run(arguments));
         return runningContexts.element();
     }
@@ -306,6 +337,10 @@ class DurableListenersOverHttpTests {
                 .singleElement()
                 .returns(0L, ListenerBacklog::messages)
                 .returns(count, ListenerBacklog::deadLetters));
+    }
+
+    private JsonNode search(String encodedText) throws Exception {
+        return get("coordinationpage?search=" + encodedText).path("found");
     }
 
     private JsonNode page() throws Exception {
@@ -370,7 +405,12 @@ class DurableListenersOverHttpTests {
         private final AtomicInteger calls = new AtomicInteger();
         private volatile boolean isDown = true;
 
-        @CausalListener(topic = "sales", name = "shipping", oncePerApplication = true, attempts = 1)
+        @CausalListener(
+                topic = "sales",
+                name = "shipping",
+                oncePerApplication = true,
+                key = "'key of ' + #order",
+                attempts = 1)
         void ship(String order) {
             calls.incrementAndGet();
             if (isDown) {

@@ -94,6 +94,10 @@ class FailingStoreTests {
                 .contains(
                         problem.path("sentence").asString(),
                         problem.path("remedy").asString());
+        assertThat(coordinationHealthIndicator.health().getDetails().get("storeProblem"))
+                .asString()
+                .matches("[\\w.$]+");
+        assertThat(coordinationHealthIndicator.health().toString()).doesNotContain("Exception:");
     }
 
     @Configuration(proxyBeanMethods = false)

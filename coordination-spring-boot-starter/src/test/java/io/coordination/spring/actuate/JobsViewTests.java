@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.job.JobCallResult;
 import io.coordination.spring.actuate.JobsReport.JobRow;
 import io.coordination.spring.actuate.JobsReport.RunRow;
+import io.coordination.spring.actuate.internal.DataFilter;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -24,7 +25,7 @@ class JobsViewTests {
     void unchangedHistoriesAreMostlyServedFromCache() {
         IntStream.range(100, 200).forEach(number -> instance.add("job-" + number, SUCCESS));
         instance.time.advance(Duration.ofSeconds(1));
-        JobsQuery query = new JobsQuery(instance.jobs, false);
+        JobsQuery query = new JobsQuery(instance.jobs, DataFilter.SHOW);
         assertThat(query.read()).hasSize(100);
         instance.historiesRead.clear();
 
@@ -39,7 +40,7 @@ class JobsViewTests {
     void unchangedHistoriesAreRefreshedInRotation() {
         IntStream.range(100, 140).forEach(number -> instance.add("job-" + number, SUCCESS));
         instance.time.advance(Duration.ofSeconds(1));
-        JobsQuery query = new JobsQuery(instance.jobs, false);
+        JobsQuery query = new JobsQuery(instance.jobs, DataFilter.SHOW);
         assertThat(query.read()).hasSize(40);
         instance.historiesRead.clear();
 
@@ -83,7 +84,7 @@ class JobsViewTests {
         instance.add("export", new JobCallResult.Ran(new IllegalStateException("secret")));
         instance.time.advance(Duration.ofSeconds(1));
 
-        JobsReport.RunRow run = new JobsQuery(instance.jobs, hideData)
+        JobsReport.RunRow run = new JobsQuery(instance.jobs, DataFilter.of(hideData))
                 .read()
                 .get("export")
                 .history()

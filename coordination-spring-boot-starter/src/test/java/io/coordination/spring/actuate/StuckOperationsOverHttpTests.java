@@ -203,7 +203,7 @@ class StuckOperationsOverHttpTests {
         assertThat(page().at("/durableOperations/stuck")).hasSize(50);
         eventually(() -> assertThat(get("coordination?limit=3").at("/durableOperations/stuck"))
                 .hasSize(3));
-        for (JsonNode report : List.of(page(), get("coordination").path("durableOperations"))) {
+        for (JsonNode report : List.of(page(), get("coordination"), get("coordinationpage?search=charge"))) {
             assertThat(report.toString()).contains("IllegalStateException").doesNotContain("secret");
         }
         assertThat(page().findValues("actions")).isNotEmpty().allMatch(JsonNode::isEmpty);

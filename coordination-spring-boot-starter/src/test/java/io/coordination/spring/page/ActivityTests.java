@@ -147,6 +147,6 @@ class ActivityTests {
     private static Snapshot snapshot(String node, @Nullable Activity activity) {
         return new Snapshot(
                 node, "1", null, 0, 0, List.of(), List.of(), null, List.of(), List.of(), List.of(), List.of(),
-                List.of(), List.of(), null, null, activity, null);
+                List.of(), List.of(), null, null, activity, null, null);
     }
 }

@@ -79,6 +79,6 @@ class JobSectionTests {
     private static Snapshot instance(String node, @Nullable String token) {
         return new Snapshot(
                 node, "1", token, 0, 0, List.of(), List.of(), null, List.of(), List.of(), List.of(), List.of(),
-                List.of(), List.of(), null, "group", null, null);
+                List.of(), List.of(), null, "group", null, null, null);
     }
 }

@@ -73,7 +73,7 @@ class LockProblemsTests {
     private static List<Problem> problems(List<Lock> locks, List<Problem> findings) {
         Snapshot snapshot = new Snapshot(
                 "web-1", "1", null, 0, 0, List.of(), locks, null, List.of(), List.of(), List.of(), List.of(), List.of(),
-                findings, null, null, null, null);
+                findings, null, null, null, null, null);
         Map<String, Snapshot> snapshots = Map.of("web-1", snapshot);
         return Overview.of(
                         "web-1",
@@ -84,6 +84,7 @@ class LockProblemsTests {
                         null,
                         new JobSection(List.of()),
                         TimerSection.Report.NONE,
+                        null,
                         PageSettings.DEFAULTS)
                 .problems();
     }

@@ -8,6 +8,7 @@ import io.coordination.spring.FakeChannel;
 import io.coordination.spring.actuate.JobsReport;
 import io.coordination.spring.actuate.JobsReport.JobRow;
 import io.coordination.spring.actuate.JobsReport.RunRow;
+import io.coordination.spring.actuate.internal.DataFilter;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.page.Activity.Contention;
 import io.coordination.spring.page.Activity.Counts;
@@ -77,6 +78,17 @@ class ReleasedPageMessagesTests {
         JSONAssert.assertEquals(name, released(name), written, JSONCompareMode.STRICT_ORDER);
     }
 
+    @Test
+    void searchUsesTheOrdinaryRowsOfAReleasedInstance() {
+        Search search = new Search("order-7");
+
+        SearchResults found = SearchResults.of(search, List.of(snapshot()), new StoredSearch(search, DataFilter.SHOW));
+
+        assertThat(found.operations()).hasSize(1);
+        assertThat(found.deadLetters()).isEmpty();
+        assertThat(found.gaps()).singleElement().asString().contains("box-a (release 0.3");
+    }
+
     /** A body has the request number, 1 for a response, and the length and bytes of the compressed JSON. */
     @Test
     @Timeout(60)
@@ -136,9 +148,9 @@ class ReleasedPageMessagesTests {
                 List.of(new Snapshot.Lock("seat", "A-12", holder, "5", "box-a", 2, List.of(waiter), List.of("taken"))),
                 List.of(new Snapshot.Permits("exports", "Süd", 5, 4, 3)),
                 List.of(new Snapshot.Leader("box-a", "expiry", "17", 8_000, ACTION)),
-                List.of(new Snapshot.Operation("box-a", "charge", "order-7", "running", 250, "worker-1")),
+                List.of(new Snapshot.Operation("box-a", "charge", "order-7", "running", 250, "worker-1", null, null)),
                 List.of(new Snapshot.State("box-a", "order", "PAID", 6)),
-                List.of(new Snapshot.DeadLetterRow("box-a", "mails", "sales", "box-b/1#4", "No address")),
+                List.of(new Snapshot.DeadLetterRow("box-a", "mails", "sales", "box-b/1#4", "No address", null)),
                 List.of(new Snapshot.Event("box-a", 900, "A link has opened.")),
                 List.of(new Snapshot.Problem(
                         "job", "It is overdue.", "Run it.", Map.of("Job", "billing"), ACTION, "POST")),
@@ -150,6 +162,7 @@ class ReleasedPageMessagesTests {
                                 new Step(0, Counts.ZERO, Gauges.ZERO)),
                         new Gauges(9, 10, 11, 12L),
                         List.of(new Contention("seat", "A-12", 13, 14, 15, 16))),
+                null,
                 null);
     }
 

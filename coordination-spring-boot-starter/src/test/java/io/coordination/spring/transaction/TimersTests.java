@@ -18,7 +18,9 @@ import io.coordination.jdbc.StoreSource;
 import io.coordination.test.timer.TestTimers;
 import io.coordination.timer.PendingTimer;
 import io.coordination.timer.Timers;
+import io.coordination.timer.internal.StoredTimer;
 import io.coordination.timer.internal.TimerService;
+import io.coordination.timer.internal.TimerStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -110,6 +112,20 @@ class TimersTests {
         assertThat(timers.find(TOPIC, "last")).isPresent();
         assertThat(fireAll()).containsExactly("first", "second!", "third", "last");
         assertThat(EARLY).isEmpty();
+    }
+
+    @ParameterizedTest
+    @StoreSource
+    void pagesContinueAmongTimersOfTheSameTime(Server server) {
+        use(server);
+        Instant due = Instant.now().plus(HOUR);
+        set("last", HOUR.multipliedBy(2));
+        List.of("first", "second").forEach(id -> timers.publishAt(TOPIC, id, new Expired(id, 0), due));
+        TimerStore store = shop.bean(TimerService.class).store;
+
+        assertThat(store.listAfter(store.list(1).get(0), 9))
+                .extracting(StoredTimer::id)
+                .containsExactly("second", "last");
     }
 
     @ParameterizedTest

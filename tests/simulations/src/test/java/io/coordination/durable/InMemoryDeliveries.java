@@ -40,6 +40,13 @@ record InMemoryDeliveries(InMemoryTables tables) implements Deliveries {
     }
 
     @Override
+    public boolean isPending(ListenerName listener, long position) {
+        synchronized (tables) {
+            return tables.listener(listener).deliveries.containsKey(position);
+        }
+    }
+
+    @Override
     public void clear(ListenerName listener, long upTo) {
         synchronized (tables) {
             ListenerRows rows = tables.listener(listener);

@@ -115,7 +115,7 @@ public final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public List<StoredDeadLetter> find(Filter filter, int maximum) {
-        Sql sql = new Sql("select " + COLUMNS + ", " + tables.headers.select() + fromClause, tables.scope);
+        Sql sql = selectSql();
         if (filter.id() != null) {
             sql.add(" and id = ?", filter.id().replace('\0', ' '));
         }
@@ -129,6 +129,24 @@ public final class JdbcDeadLetters implements DeadLetterStore {
                     filter.message().number());
         }
         sql.add(filter.id() != null ? "" : " order by scope_id, failed_at");
+        return query(sql, maximum);
+    }
+
+    @Override
+    public List<StoredDeadLetter> listAfter(@Nullable StoredDeadLetter last, int maximum) {
+        Sql sql = selectSql();
+        if (last != null) {
+            long failedAt = ChronoUnit.MICROS.between(Instant.EPOCH, last.failedAt());
+            sql.add(" and failed_at >= ? and (failed_at > ? or id > ?)", failedAt, failedAt, last.id());
+        }
+        return query(sql.add(" order by scope_id, failed_at, id"), maximum);
+    }
+
+    private Sql selectSql() {
+        return new Sql("select " + COLUMNS + ", " + tables.headers.select() + fromClause, tables.scope);
+    }
+
+    private List<StoredDeadLetter> query(Sql sql, int maximum) {
         return tables.runWithoutTransaction(statements -> statements.query(
                 new Sql("").add(sql).add(statements.dialect.limit("?"), maximum), JdbcDeadLetters::mapDeadLetter));
     }

@@ -138,6 +138,16 @@ public final class JdbcDeliveries implements Deliveries {
     }
 
     @Override
+    public boolean isPending(ListenerName listener, long position) {
+        Sql sql = new Sql(
+                "select 1 from " + tables.delivery + " where listener_id = ? and log_position = ?",
+                tables.id(listener, ""),
+                position);
+        return !tables.runWithoutTransaction(statements -> statements.query(sql, DurableTables::mapLong))
+                .isEmpty();
+    }
+
+    @Override
     public void clear(ListenerName listener, long upTo) {
         String listenerId = tables.id(listener, "");
         tables.runInBulkTransaction(statements -> {

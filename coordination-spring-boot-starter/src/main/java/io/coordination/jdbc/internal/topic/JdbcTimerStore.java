@@ -25,9 +25,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -191,13 +193,30 @@ public final class JdbcTimerStore implements TimerStore {
                 JdbcTimerStore::mapTimer);
     }
 
+    @Override
+    public List<StoredTimer> listAfter(StoredTimer last, int maximum) {
+        long dueAt = TimeUnit.SECONDS.toMicros(last.dueAt().getEpochSecond())
+                + last.dueAt().getLong(ChronoField.MICRO_OF_SECOND);
+        String stamp = last.handle().substring(last.handle().length() / 2);
+        return query(
+                dialect -> selectSql(dialect, byDueTime(dialect))
+                        .add(
+                                "scope_id = ? and due_at >= ? and (due_at > ? or stamp > ?)",
+                                tables.scope,
+                                dueAt,
+                                dueAt,
+                                stamp)
+                        .add(" order by scope_id, due_at, stamp" + dialect.limit(maximum)),
+                JdbcTimerStore::mapTimer);
+    }
+
     private String byDueTime(Dialect dialect) {
         return dialect.tableReferenceBy(tables.timer, "scope_id");
     }
 
     private static Sql selectSql(Dialect dialect, String table) {
-        return new Sql("select concat(id, stamp), topic, timer_id, due_at, due_at - " + dialect.now() + " from " + table
-                + " where ");
+        return new Sql("select concat(id, stamp), topic, timer_id, due_at, due_at - " + dialect.now()
+                + ", payload, headers from " + table + " where ");
     }
 
     private static StoredTimer mapTimer(ResultSet row, int index) throws SQLException {
@@ -206,7 +225,9 @@ public final class JdbcTimerStore implements TimerStore {
                 row.getString(2),
                 row.getString(3),
                 Instant.EPOCH.plus(row.getLong(4), ChronoUnit.MICROS),
-                Duration.of(row.getLong(5), ChronoUnit.MICROS));
+                Duration.of(row.getLong(5), ChronoUnit.MICROS),
+                OutboxWriter.decode(row.getString(6)),
+                Headers.fromBase64(row.getString(7)));
     }
 
     /** Uses the application's pool, because counting millions of rows would delay the firing. */

@@ -20,12 +20,12 @@ public final class DatabaseCalls {
     /** Must be shorter than the dashboard's action timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-    private final boolean hideData;
+    private final DataFilter filter;
     private final Logger log;
     private final Executor executor = Workers.atMost(4, 4, "coordination-action");
 
-    public DatabaseCalls(boolean hideData, Logger log) {
-        this.hideData = hideData;
+    public DatabaseCalls(DataFilter filter, Logger log) {
+        this.filter = filter;
         this.log = log;
     }
 
@@ -41,7 +41,7 @@ public final class DatabaseCalls {
     /** Logs a failure, and returns its description for the operator. */
     public String reportFailure(Throwable failure) {
         log.warn("An operator action failed.", failure);
-        return ReportText.failedCall("database", failure, hideData);
+        return ReportText.failedCall("database", failure, filter);
     }
 
     private <T> T withTimeout(Supplier<T> call, Function<String, T> fallback, String timeoutMessage) {

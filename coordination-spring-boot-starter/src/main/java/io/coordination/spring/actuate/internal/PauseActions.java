@@ -36,7 +36,7 @@ public final class PauseActions {
         this.resume = resume;
         this.events = events;
         this.log = log;
-        this.calls = new DatabaseCalls(hideData, log);
+        this.calls = new DatabaseCalls(DataFilter.of(hideData), log);
     }
 
     public static PauseActions of(ScheduledJobs jobs, ApplicationEventPublisher events, boolean hideData) {

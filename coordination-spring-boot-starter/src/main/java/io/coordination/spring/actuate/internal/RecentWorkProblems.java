@@ -33,7 +33,7 @@ public final class RecentWorkProblems implements Supplier<List<Finding>> {
 
     private final BeanFactory beans;
     private final TimeSource time;
-    private final boolean hideData;
+    private final DataFilter filter;
     private final Executor executor = Workers.onDemand("coordination-health");
     private final StoredWorkViews views;
     private final UsedBeans used;
@@ -46,7 +46,7 @@ public final class RecentWorkProblems implements Supplier<List<Finding>> {
     public RecentWorkProblems(BeanFactory beans, TimeSource time, boolean hideData) {
         this.beans = beans;
         this.time = time;
-        this.hideData = hideData;
+        this.filter = DataFilter.of(hideData);
         this.used = UsedBeans.of(beans);
         this.views = new StoredWorkViews(used, time, hideData);
     }
@@ -62,10 +62,7 @@ public final class RecentWorkProblems implements Supplier<List<Finding>> {
                 .toList();
         return Stream.concat(
                         stored.stream(),
-                        WorkProblems.deadLettersInMemory(
-                                        node(),
-                                        letters,
-                                        failure -> hideData ? failure.getClass().getName() : failure.toString())
+                        WorkProblems.deadLettersInMemory(node(), letters, filter::failure)
                                 .map(Found::finding))
                 .toList();
     }

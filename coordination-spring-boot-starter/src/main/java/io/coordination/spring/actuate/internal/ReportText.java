@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReportText {
 
     public static final int MAX_LENGTH = 256;
-    public static final String HIDDEN = "(hidden)";
 
     private ReportText() {}
 
@@ -30,18 +29,8 @@ public final class ReportText {
         return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
     }
 
-    /**
-     * Extracts the class name from an exception that was stored as text. Text that does not start with a class name is
-     * hidden, because an overridden {@code toString} may start with application data.
-     */
-    public static String exceptionClass(String error) {
-        String prefix = error.split(":", 2)[0];
-        return prefix.matches("[\\w$]+\\.[\\w$.]+") ? prefix : HIDDEN;
-    }
-
-    public static String failedCall(String source, Throwable failure, boolean hideData) {
-        return "The " + source + " call failed: "
-                + (hideData ? failure.getClass().getName() : of(failure));
+    public static String failedCall(String source, Throwable failure, DataFilter filter) {
+        return "The " + source + " call failed: " + shortened(filter.failure(failure));
     }
 
     public static String timedOut(String source, Duration timeout) {

@@ -36,7 +36,7 @@ public final class SharedQuery<T> {
     private final String source;
     private final Supplier<T> query;
     private final TimeSource time;
-    private final boolean hideData;
+    private final DataFilter filter;
     private final Logger log;
     private final Executor executor = Workers.onDemand("coordination-report");
     private volatile Reading<T> latest;
@@ -49,11 +49,11 @@ public final class SharedQuery<T> {
      * @param initialValue the value to report until the first query succeeds
      */
     public SharedQuery(
-            String source, Supplier<T> query, T initialValue, TimeSource time, boolean hideData, Logger log) {
+            String source, Supplier<T> query, T initialValue, TimeSource time, DataFilter filter, Logger log) {
         this.source = source;
         this.query = query;
         this.time = time;
-        this.hideData = hideData;
+        this.filter = filter;
         this.log = log;
         this.latest = new Reading<>(initialValue, null, null);
     }
@@ -76,7 +76,7 @@ public final class SharedQuery<T> {
                 latest = new Reading<>(query.get(), Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS), null);
             } catch (RuntimeException failure) {
                 log.debug("The {} could not be read for a report.", source, failure);
-                latest = latest.withProblem(ReportText.failedCall(source, failure, hideData));
+                latest = latest.withProblem(ReportText.failedCall(source, failure, filter));
             } finally {
                 synchronized (this) {
                     running = null;

@@ -87,10 +87,22 @@ public abstract class DeadLetterStoreContract {
                 SalesTopic.LARGEST_HEADERS);
         deadLetters.put(withHeaders);
         assertThat(deadLetters.find(ALL, 9)).containsExactly(withHeaders);
+        assertThat(deadLetters.find(ALL, 9).get(0).headers()).isEqualTo(SalesTopic.LARGEST_HEADERS);
 
         assertThat(deadLetters.moveToLog(withHeaders)).isNotNull();
 
         assertThat(sales.entries()).extracting(LogEntry::headers).containsExactly(SalesTopic.LARGEST_HEADERS);
+    }
+
+    @Test
+    void pagesContinueAmongLettersOfTheSameTime() {
+        StoredDeadLetter oldest = letter("d", SHIPPING, 1);
+        StoredDeadLetter simultaneous = letter("c", INVOICES, 2);
+        StoredDeadLetter newest = letter("a", SHIPPING, 3);
+        List.of(newest, simultaneous, letter, oldest).forEach(deadLetters::put);
+
+        assertThat(deadLetters.listAfter(null, 2)).containsExactly(oldest, letter);
+        assertThat(deadLetters.listAfter(letter, 9)).containsExactly(simultaneous, newest);
     }
 
     @Test

@@ -86,6 +86,16 @@ public abstract class DeliveriesContract {
     }
 
     @Test
+    void deliveryIsPendingUntilItIsHandled() throws Exception {
+        sales.assign(SHIPPING, early, 1L, 2L);
+
+        assertThat(handle(1, "shipped", () -> {})).isTrue();
+
+        assertThat(deliveries.isPending(SHIPPING, 1)).isFalse();
+        assertThat(deliveries.isPending(SHIPPING, 2)).isTrue();
+    }
+
+    @Test
     void unregisteredListenerCannotBegin() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> deliveries.runExclusively(INVOICES, keys -> keys.begin(List.of(), 1, 1)))

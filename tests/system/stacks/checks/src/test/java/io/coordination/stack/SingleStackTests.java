@@ -70,7 +70,8 @@ class SingleStackTests {
             HttpResponse<String> page = instance.get("/actuator/coordinationpage", "text/html,*/*;q=0.8");
 
             assertThat(page.statusCode()).isEqualTo(501);
-            assertThat(page.body()).contains("cannot show the page without Jackson. Add spring-boot-starter-jackson");
+            assertThat(page.body())
+                    .contains("cannot show the dashboard without Jackson. Add spring-boot-starter-jackson");
             assertThat(instance.readLog()).contains(page.body());
         }
     }

@@ -3,6 +3,7 @@ package io.coordination.sample.page.browser;
 import static io.coordination.sample.page.browser.ActuatorPage.awaitPage;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.lock.DistributedLockManager;
@@ -49,6 +50,27 @@ final class BusyShop implements AutoCloseable {
         public void report() {}
     }
 
+    record OrderPaid(String order, int cents) {}
+
+    static class Fulfilment {
+
+        @CausalListener(
+                topic = "payments",
+                name = "accounting",
+                oncePerApplication = true,
+                key = "#paid.order",
+                attempts = 1)
+        public void book(OrderPaid paid) {
+            throw new IllegalStateException("The ledger is closed");
+        }
+
+        /** Its message stays in the backlog, because its attempts last longer than the shop. */
+        @CausalListener(topic = "payments", name = "courier", oncePerApplication = true)
+        public void dispatch(OrderPaid paid) {
+            throw new IllegalStateException("No van is free");
+        }
+    }
+
     BusyShop(Class<?>... extraBeans) {
         instances = Stream.of("web-1", "web-2", "web-3")
                 .map(node -> start(node, extraBeans))
@@ -57,7 +79,7 @@ final class BusyShop implements AutoCloseable {
 
     private static ConfigurableApplicationContext start(String node, Class<?>... extraBeans) {
         return new SpringApplicationBuilder(
-                        Shop.class, Shop.Refunds.class, Tickets.class, Jobs.class, ConcurrentMapCacheManager.class)
+                        Shop.class, Fulfilment.class, Tickets.class, Jobs.class, ConcurrentMapCacheManager.class)
                 .sources(extraBeans)
                 .properties(
                         "spring.config.name=shop",
@@ -75,7 +97,7 @@ final class BusyShop implements AutoCloseable {
                         "coordination.page.actions=true",
                         "coordination.page.slow=3s",
                         "coordination.operations.durable.retry-backoff=15m",
-                        "coordination.messages.topics.refunds.publish=durable")
+                        "coordination.messages.topics.payments.publish=durable")
                 .run("--spring.application.version=2.4.1");
     }
 
@@ -128,11 +150,11 @@ final class BusyShop implements AutoCloseable {
         }
     }
 
-    /** Produces a stuck operation and a stored dead letter. */
+    /** Produces a stuck operation, a stored dead letter and a waiting message. */
     void simulateBankFailure(String order) {
         Payments.BANK_IS_DOWN.set(true);
         assertThatThrownBy(() -> instance(1).getBean(Tickets.class).sell(order)).hasMessage("No paper");
-        instance(1).getBean(CrossInstanceSynchronizer.class).publish("refunds", order);
+        instance(1).getBean(CrossInstanceSynchronizer.class).publish("payments", new OrderPaid(order, 4_990));
     }
 
     @Override

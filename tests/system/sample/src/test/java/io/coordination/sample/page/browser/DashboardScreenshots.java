@@ -6,6 +6,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
+import io.coordination.timer.Timers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A tool rather than a test. It generates traffic for 15 minutes and then writes screenshots of the Actuator page to
+ * A tool rather than a test. It generates traffic for 15 minutes and then writes screenshots of the dashboard to
  * {@code target}. Run it with {@code scripts/test DashboardScreenshots -Psystem}, and add {@code -Dscreenshot.seconds}
  * for a shorter run.
  */
@@ -41,7 +42,14 @@ class DashboardScreenshots {
                 if (tick == Math.max(0, ticks - 40 * TICKS_PER_SECOND)) {
                     shop.holdOrderLock("10482");
                     shop.exhaustPermits("acme");
-                    shop.simulateBankFailure("order-10377");
+                    shop.simulateBankFailure("10482");
+                    shop.instance(2)
+                            .getBean(Timers.class)
+                            .publishAfter(
+                                    "payments",
+                                    "second-installment-10482",
+                                    new BusyShop.OrderPaid("10482", 2_500),
+                                    Duration.ofDays(2));
                 }
                 Thread.sleep(1_000 / TICKS_PER_SECOND);
             }
@@ -90,9 +98,18 @@ class DashboardScreenshots {
                 page.emulateScreen(width, 800, scheme);
                 page.emulateScreen(
                         width, ((Number) page.executeScript("return document.body.scrollHeight")).intValue(), scheme);
-                page.saveScreenshot("page-" + width + "-" + scheme);
+                page.saveScreenshot("dashboard-" + width + "-" + scheme);
             }
         }
+        page.emulateScreen(1366, 950, "light");
+        page.saveScreenshot("dashboard-lock");
+        page.emulateScreen(1366, 1150, "dark");
+        page.executeScript("document.getElementById('jobs-section').scrollIntoView()");
+        page.saveScreenshot("dashboard-sections");
+        page.find("#search").sendKeys("10482");
+        page.awaitText("verdict", "results");
+        page.emulateScreen(1366, 1440, "light");
+        page.saveScreenshot("dashboard-search");
         page.close();
     }
 }

@@ -8,6 +8,8 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.Operation;
 import io.coordination.timer.Timers;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,14 +116,75 @@ class DashboardTests {
     }
 
     @Test
+    void oneSearchFindsEverythingAboutAnOrder() {
+        page.find("#search").sendKeys(LONG_KEY, Keys.ENTER);
+
+        page.awaitText("verdict", "\\d+ results for “<img>");
+        assertThat(List.of(
+                        "locks",
+                        "permits",
+                        "durableOperations",
+                        "foundOperations",
+                        "messages",
+                        "storedDeadLetters",
+                        "deadLetters",
+                        "timers",
+                        "events"))
+                .allSatisfy(card -> assertThat(page.text(card)).as(card).contains(LONG_KEY));
+        assertThat(page.text("messages")).contains("courier");
+        assertThat(page.text("foundOperations")).contains("running", "failed");
+        assertThat(page.text("navigation")).doesNotContain("Jobs", "Caches");
+        assertThat(page.findAll("img")).isEmpty();
+        page.emulateScreen(390, 800, "dark");
+        assertThat(page.executeScript(FIND_CLIPPED_ELEMENTS)).isEqualTo(List.of());
+        assertThat(page.executeScript(FIND_LOW_CONTRAST_TEXT)).isEqualTo(List.of());
+    }
+
+    @Test
+    void searchReachesBeyondTheDisplayedRowsOfAnotherInstance() throws InterruptedException {
+        for (int i = 0; i < 20; i++) {
+            shop.instance(3)
+                    .getBean(AtomicOperationExecutor.class)
+                    .execute(Operation.of("pack", context -> "done").withId("box-" + i));
+            shop.locks(3).run(Resource.of("shelf", "box-" + i), lease -> {});
+        }
+
+        page.find("#search").sendKeys("box-0");
+
+        page.awaitText("foundOperations", "pack box-0 web-3 succeeded");
+        page.awaitText("endedLocks", "shelf box-0 web-3 .* released");
+        assertThat(page.text("verdict")).startsWith("2 results");
+    }
+
+    @Test
+    void deadLetterShowsKeyTypeAndPayload() {
+        page.awaitText("storedDeadLetters", "OrderPaid, key " + LONG_KEY + " \\{.*\"cents\":4990");
+    }
+
+    @Test
+    void heldLocksLeaveOutThoseOfTheStarter() {
+        page.awaitText("leaders", "billing web");
+
+        assertThat(page.findAll("#instances td[data-label='Held locks']").stream()
+                        .mapToInt(cell -> Integer.parseInt(cell.getText()))
+                        .sum())
+                .isEqualTo(page.findAll("#locks article").size());
+    }
+
+    @Test
+    void schedulesAreShownInWords() {
+        page.awaitText("scheduledJobs", "every 1 min.*every day at 03:00");
+    }
+
+    @Test
     void timerIsFoundFiredAndCancelled() {
         Timers timers = shop.instance(2).getBean(Timers.class);
         setTimer("seat 17");
-        page.find("#timer-id").sendKeys("seat 17");
+        page.find("#search").sendKeys("seat 17");
         page.awaitText("timers", "Actions seat 17 reminders");
 
         page.clickAndConfirm("timers");
-        page.awaitText("timers", "No pending timer has this id");
+        page.awaitText("timers", "^$");
         ActuatorPage.awaitPage().untilAsserted(() -> assertThat(Reminders.SENT).containsExactly("seat 17"));
 
         setTimer("seat 17");
@@ -218,9 +281,11 @@ class DashboardTests {
         page.open(shop.instance(3));
         page.awaitText("problems", "restart web-2, or enable and call the Actuator endpoint lockrelease on web-2");
         assertThat(page.findAll("#problems button")).isEmpty();
+        assertThat(List.of(page.text("problems"), page.text("seen")))
+                .allMatch(text -> text.contains("coordination.page.actions=true"));
         assertThat(page.findAll("#durableListeners th"))
                 .extracting(WebElement::getText)
                 .contains("Dead letters")
-                .doesNotContain("Actions", "Oldest");
+                .doesNotContain("Actions", "State");
     }
 }

@@ -163,7 +163,7 @@ class IncidentTests {
         assertThat(page.executeScript("return document.documentElement.scrollWidth"))
                 .isEqualTo(390L);
         page.executeScript("document.getElementById('problems-section').scrollIntoView()");
-        page.saveScreenshot("page-deadlock");
+        page.saveScreenshot("dashboard-deadlock");
         page.clickAndConfirm("problems");
         awaitPage().until(() -> transfers.stream().allMatch(Future::isDone));
     }
@@ -325,5 +325,7 @@ class IncidentTests {
         assertThat((String) page.executeScript("return fetch(location).then((response) => response.text())"))
                 .contains("askedAt")
                 .doesNotContain("secret");
+        page.find("#search").sendKeys("secret");
+        page.awaitText("status", "^0 results.*were not searched");
     }
 }
