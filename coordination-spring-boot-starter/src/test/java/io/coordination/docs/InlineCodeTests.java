@@ -31,12 +31,31 @@ class InlineCodeTests {
     private static final Pattern DECLARATION = Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w+)");
 
     private static final Set<String> UNCHECKED = Set.of(
-        // Not on this class path
-        "ApplicationModuleListener", "Dispatchers.IO", "EnableRetry", "Future.state", "InterProcessMutex", "JmsTransactionManager", "LeaderLatch", "OnTransition", "RFencedLock", "RLockReactive", "RTopic", "RedisLockRegistry", "RefreshScope", "Revoker", "StateMachineBuilder",
-        // The reader's own types
-        "Billing.remind", "OrderService.ship", "Placed",
-        // Not types
-        "ClientHello", "CoordinationCopyUnreachable", "NaN", "Parallel");
+            // Not on this class path
+            "ApplicationModuleListener",
+            "Dispatchers.IO",
+            "EnableRetry",
+            "Future.state",
+            "InterProcessMutex",
+            "JmsTransactionManager",
+            "LeaderLatch",
+            "OnTransition",
+            "RFencedLock",
+            "RLockReactive",
+            "RTopic",
+            "RedisLockRegistry",
+            "RefreshScope",
+            "Revoker",
+            "StateMachineBuilder",
+            // The reader's own types
+            "Billing.remind",
+            "OrderService.ship",
+            "Placed",
+            // Not types
+            "ClientHello",
+            "CoordinationCopyUnreachable",
+            "NaN",
+            "Parallel");
 
     private static final Set<String> declaredInExamples = new HashSet<>();
     private static KnownTypes types;

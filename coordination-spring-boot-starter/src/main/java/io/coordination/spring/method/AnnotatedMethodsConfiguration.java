@@ -7,6 +7,7 @@ import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.internal.fencing.MethodFencing;
+import io.coordination.spring.internal.fencing.UnavailableFencing;
 import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.method.internal.advice.AnnotatedMethodAdvisor;
 import io.coordination.spring.method.internal.advice.AnnotatedMethods;
@@ -89,7 +90,7 @@ public final class AnnotatedMethodsConfiguration {
                 SingletonSupplier.of(locks::getObject),
                 SingletonSupplier.of(operations::getObject),
                 SingletonSupplier.of(coordinators::getObject),
-                () -> fencing.getIfAvailable(() -> MethodFencing.NONE));
+                () -> fencing.getIfAvailable(UnavailableFencing::new));
     }
 
     @Bean

@@ -9,6 +9,7 @@ import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.adapter.CoordinationLockProvider;
 import io.coordination.spring.autoconfigure.internal.startup.SpringVersions;
+import io.coordination.spring.internal.fencing.MethodFencing;
 import io.coordination.spring.method.internal.mistake.SelfInvocations;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -33,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
@@ -40,6 +43,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.OverridingClassLoader;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Tests the warnings about mistakes that would otherwise be silent. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -60,6 +64,31 @@ class StartupWarningsTests {
                 .results()
                 .map(call -> call.group(1) + ">" + call.group(2))
                 .toList();
+    }
+
+    @Transactional
+    public static class Documents {
+
+        @WithLock
+        public void write() {}
+
+        @WithLock
+        @Transactional(readOnly = true)
+        public void read() {}
+
+        @WithLock(fenced = false)
+        public void writeWithVersion() {}
+    }
+
+    @Test
+    void transactionsWithoutJdbcAreReportedAsNotFenced(CapturedOutput output) {
+        new ApplicationContextRunner()
+                .withClassLoader(new FilteredClassLoader("org.springframework.jdbc"))
+                .withUserConfiguration(Documents.class, Applications.Base.class)
+                .withPropertyValues("coordination.store=local", "coordination.defaults=v2")
+                .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(MethodFencing.class));
+
+        assertThat(output).containsOnlyOnce("is not fenced").contains("Documents.write is not fenced");
     }
 
     abstract static class Template {

@@ -39,8 +39,9 @@ public record GenericDialect(String product) implements Dialect {
 
     private IllegalStateException unsupportedDatabase() {
         return new IllegalStateException(
-                "Locks and shared states work on PostgreSQL, MariaDB, MySQL and H2, but not on " + product
-                        + ". Set coordination.jdbc.data-source to the DataSource of a supported database, or let"
-                        + " the instances vote on locks with coordination.store=peers.");
+                "Locks, jobs, shared states and durable work are supported on PostgreSQL, MariaDB, MySQL and H2, but not on "
+                        + product
+                        + ". Set coordination.jdbc.data-source to the DataSource of a supported database. Without"
+                        + " durable operations, durable topics and timers, coordination.store=redis or peers works too.");
     }
 }

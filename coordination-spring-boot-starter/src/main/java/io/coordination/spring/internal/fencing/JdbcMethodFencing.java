@@ -7,17 +7,12 @@ import java.util.List;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.interceptor.TransactionAttribute;
-import org.springframework.util.ClassUtils;
 
 /** Checks annotated methods against what {@link TransactionFences} can do. */
 public final class JdbcMethodFencing implements MethodFencing {
-
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     private final TransactionFences fences;
     private final ListableBeanFactory beans;
@@ -38,13 +33,8 @@ public final class JdbcMethodFencing implements MethodFencing {
         }
         try {
             String obstacle = findObstacle(method, attribute != null);
-            if (obstacle != null && method.isRequired()) {
-                problems.add("fenced: " + obstacle + " Check the fencing token yourself, and remove the setting.");
-            } else if (obstacle != null) {
-                log.warn(
-                        "{} is not fenced: {} Check the fencing token yourself, and set fenced = false.",
-                        ClassUtils.getQualifiedMethodName(method.method(), method.targetClass()),
-                        obstacle);
+            if (obstacle != null) {
+                method.reportObstacle(obstacle, problems);
             }
         } catch (IllegalStateException missingTable) {
             problems.add(missingTable.getMessage() + " Or set fenced = false.");
