@@ -151,7 +151,8 @@ public final class JobsAutoConfiguration {
                 jobs,
                 calls,
                 SingletonSupplier.of(locks::getObject)::obtain,
-                configuredLocks,
+                configuredLocks::jobOptions,
+                configuredLocks::jobLimits,
                 threads::execute,
                 properties.jobs().runMissedTick());
     }

@@ -1,6 +1,7 @@
 package io.coordination.spring.internal.job;
 
 import io.coordination.job.Firing;
+import io.coordination.job.HoldLimits;
 import io.coordination.job.JobDefinition;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobScheduler;
@@ -18,7 +19,6 @@ import io.coordination.spring.job.CronTimes;
 import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.job.ScheduledMethod;
-import io.coordination.spring.method.ConfiguredLocks;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.springframework.util.ClassUtils;
@@ -43,7 +44,8 @@ public final class ProgrammaticJobs implements JobScheduler {
     private final JobRegistry registry;
     private final ScheduledCalls calls;
     private final Supplier<DistributedLockManager> locks;
-    private final ConfiguredLocks configuredLocks;
+    private final Function<String, LockOptions> optionsByName;
+    private final Function<String, HoldLimits> limitsByName;
     private final Executor threads;
     private final boolean runsMissedTicks;
     private final ReentrantLock lock = new ReentrantLock();
@@ -57,14 +59,16 @@ public final class ProgrammaticJobs implements JobScheduler {
             JobRegistry registry,
             ScheduledCalls calls,
             Supplier<DistributedLockManager> locks,
-            ConfiguredLocks configuredLocks,
+            Function<String, LockOptions> optionsByName,
+            Function<String, HoldLimits> limitsByName,
             Executor threads,
             boolean runsMissedTicks) {
         this.runsMissedTicks = runsMissedTicks;
         this.registry = registry;
         this.calls = calls;
         this.locks = locks;
-        this.configuredLocks = configuredLocks;
+        this.optionsByName = optionsByName;
+        this.limitsByName = limitsByName;
         this.threads = threads;
     }
 
@@ -157,7 +161,7 @@ public final class ProgrammaticJobs implements JobScheduler {
             this.task = task;
             try {
                 resource = Resource.named(definition.name());
-                options = configuredLocks.jobOptions(definition.name()).withWaitAtMost(Duration.ZERO);
+                options = optionsByName.apply(definition.name()).withWaitAtMost(Duration.ZERO);
                 schedule = toSchedule(definition.trigger());
                 settings = JobSettings.of(options.lease())
                         .withRetriesAfterCrash(definition.retriesAfterCrash())
@@ -189,7 +193,7 @@ public final class ProgrammaticJobs implements JobScheduler {
             ScheduledCall call = Objects.requireNonNull(calls.enter(definition.name()));
             Throwable failure = null;
             try {
-                if (call.begin(configuredLocks.jobLimits(definition.name())) != null) {
+                if (call.begin(limitsByName.apply(definition.name())) != null) {
                     runLocked(call);
                 }
             } catch (InterruptedException | RuntimeException | Error thrown) {
