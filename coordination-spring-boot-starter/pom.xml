@@ -593,8 +593,6 @@
                                 <configuration>
                                     <skipTests>false</skipTests>
                                     <groups>servers,system</groups>
-                                    <!-- Each fork starts its own servers -->
-                                    <forkCount>2</forkCount>
                                     <reportNameSuffix>installed-servers</reportNameSuffix>
                                     <systemPropertyVariables>
                                         <coordination.test.installed-servers>true</coordination.test.installed-servers>

@@ -32,6 +32,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.io.ByteArrayResource;
 
 /** Verifies the examples in {@code docs} and the README: the code runs in an application, and the properties exist. */
+@Tag("system")
 class ExamplesTests {
 
     private static final Pattern SHOP_CALL = Pattern.compile("(?:orders|payments|seats)\\.(?!refund)(\\w+)\\(");

@@ -15,6 +15,7 @@ import io.coordination.spring.page.CoordinationPageEndpoint;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -40,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
             "spring.lifecycle.timeout-per-shutdown-phase=100ms",
             "management.endpoints.web.exposure.include=coordinationpage,health"
         })
+@Tag("system")
 class FailingStoreTests {
 
     private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);

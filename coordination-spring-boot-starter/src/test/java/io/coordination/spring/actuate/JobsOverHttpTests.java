@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -37,6 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  * operator.
  */
 @Timeout(180)
+@Tag("system")
 class JobsOverHttpTests {
 
     private static final String NAME_WITH_MARKUP = "billing [<b>north</b> & süd]";

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +30,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** A durable message is broadcast only while some subscriber of a linked instance does not read the log. */
 @Timeout(120)
+@Tag("system")
 class DurableBroadcastTests {
 
     private static final String DURABLE = "--coordination.messages.topics.sales.publish=durable";

@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,6 +40,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class GracefulShutdownTests {
 
     /**

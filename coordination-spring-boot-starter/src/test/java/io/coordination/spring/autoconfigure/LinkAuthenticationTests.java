@@ -7,6 +7,7 @@ import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.spring.autoconfigure.LinkBundles.Trust;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 /** Tests that a secret or an SSL bundle rejects untrusted instances, both over direct links and through the store. */
+@Tag("system")
 class LinkAuthenticationTests {
 
     @RegisterExtension

@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -54,6 +55,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /** Tests that locks and states reach the right database, whatever the application does with its data sources. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class StoreConnectionsTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");

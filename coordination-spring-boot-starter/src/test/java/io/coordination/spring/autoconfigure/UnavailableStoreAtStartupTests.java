@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -34,6 +35,7 @@ import redis.embedded.RedisServer;
 
 /** Tests an application that starts before the database or Redis that stores its locks. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class UnavailableStoreAtStartupTests {
 
     private static final Resource SEAT = Resource.named("seat");

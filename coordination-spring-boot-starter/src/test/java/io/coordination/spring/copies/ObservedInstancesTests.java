@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Verifies how the log, health indicator, dashboard and meters of one instance report on another instance. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class ObservedInstancesTests {
 
     private static final String UNREACHABLE_WARNING = "other is registered, but cannot be reached: ";

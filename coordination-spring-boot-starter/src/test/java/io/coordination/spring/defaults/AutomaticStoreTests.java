@@ -7,6 +7,7 @@ import io.coordination.annotation.SchedulerLock;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,6 +21,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests which store and which tables the defaults v2 require. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class AutomaticStoreTests {
 
     @RegisterExtension

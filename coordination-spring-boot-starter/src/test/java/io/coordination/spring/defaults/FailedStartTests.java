@@ -38,6 +38,7 @@ import org.springframework.util.Assert;
 
 /** Tests links that cannot start on their first use. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class FailedStartTests {
 
     @RegisterExtension
@@ -103,7 +104,6 @@ class FailedStartTests {
         assertThat(messages.tryPublish("orders", "later")).isTrue();
     }
 
-    @Tag("system")
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRESQL", "MARIADB"})
     void durableMessageIsHandledWithoutLinks(String store) {
@@ -139,7 +139,6 @@ class FailedStartTests {
     }
 
     @Test
-    @Tag("system")
     void messagingStartsOnceItsTablesAreUpdated() {
         applications.start("POSTGRESQL", List.of());
         ApplicationContext publisher =

@@ -57,6 +57,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests that an application gets tables, connections, a port and links only for what it uses. */
+@Tag("system")
 class OnDemandTests {
 
     private static final Resource ORDER = Resource.named("order");
@@ -186,7 +187,6 @@ class OnDemandTests {
     }
 
     @Test
-    @Tag("system")
     void instanceListensForWakeUpsOnlyWhileCallersWait() throws Exception {
         DistributedLockManager holder =
                 applications.start("POSTGRESQL", List.of()).getBean(DistributedLockManager.class);
@@ -285,7 +285,6 @@ class OnDemandTests {
     }
 
     @Test
-    @Tag("system")
     void deadlockOpensTheLinksAndHasOneVictim() {
         CyclicBarrier barrier = new CyclicBarrier(2);
         List<ConfigurableApplicationContext> instances = List.of(
@@ -315,7 +314,6 @@ class OnDemandTests {
                 .containsExactlyInAnyOrder("done", LockDeadlockException.class);
     }
 
-    @Tag("system")
     @ParameterizedTest
     @CsvSource({"POSTGRESQL, v2", "POSTGRESQL, v1", "REDIS, v2"})
     void stopClosesThePortAndTheConnectionsAndStartReopensThem(String store, String defaults) throws Exception {

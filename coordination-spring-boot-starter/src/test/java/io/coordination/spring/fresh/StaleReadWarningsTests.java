@@ -12,6 +12,7 @@ import io.coordination.spring.fresh.Model.Audited;
 import io.coordination.spring.fresh.Model.Wallet;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.hibernate.Session;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.aop.framework.Advised;
@@ -28,6 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * lock in the test method itself.
  */
 @ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
+@Tag("system")
 class StaleReadWarningsTests {
 
     private static final String STALE_DATA_WARNING = "may read stale data";

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests for instances that cannot reach their store, or have no free connection in their pool. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class JobOutageTests {
 
     @AutoClose

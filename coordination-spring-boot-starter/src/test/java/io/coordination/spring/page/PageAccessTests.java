@@ -13,6 +13,7 @@ import io.coordination.lock.LeaseState;
 import io.coordination.lock.Resource;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests two instances that both enable page actions, while Actuator restricts access on one of them. */
+@Tag("system")
 class PageAccessTests {
 
     @RegisterExtension

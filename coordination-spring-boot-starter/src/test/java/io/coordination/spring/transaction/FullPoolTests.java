@@ -24,12 +24,14 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.hibernate.Session;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** Tests listeners whose pool makes them wait for each connection, as it does when requests keep it full. */
+@Tag("system")
 class FullPoolTests {
 
     private static final int MESSAGES = 240;

@@ -10,9 +10,11 @@ import io.coordination.spring.transaction.Shop.Access;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("system")
 class ListenerPauseTests {
 
     static class Shipping {

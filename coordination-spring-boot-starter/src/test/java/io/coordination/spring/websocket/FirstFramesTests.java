@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.spring.websocket.ChatInstances.Browser;
 import io.coordination.spring.websocket.ChatInstances.LinkMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,6 +21,7 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class FirstFramesTests {
     @RegisterExtension
     final ChatInstances chats = new ChatInstances();

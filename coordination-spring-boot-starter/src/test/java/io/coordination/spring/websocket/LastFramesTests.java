@@ -8,6 +8,7 @@ import io.coordination.spring.websocket.ChatInstances.Browser;
 import io.coordination.spring.websocket.ChatInstances.LinkMode;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.web.socket.messaging.SessionDisconnectEvent;
 
+@Tag("system")
 class LastFramesTests {
     private static final int SESSIONS = 30;
 

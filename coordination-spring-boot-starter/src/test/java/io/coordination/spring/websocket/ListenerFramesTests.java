@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,6 +26,7 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 
 /** Two instances run the same listeners, which send to a browser connected to the first instance. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class ListenerFramesTests {
     private static final String DURABLE_TOPIC_PROPERTY = "coordination.messages.topics.orders.publish=durable";
 

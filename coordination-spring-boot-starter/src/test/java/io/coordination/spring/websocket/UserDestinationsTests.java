@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.spring.websocket.ChatInstances.Browser;
 import io.coordination.spring.websocket.ChatInstances.LinkMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.util.StringUtils;
 
+@Tag("system")
 class UserDestinationsTests {
     @RegisterExtension
     final ChatInstances chats = new ChatInstances();

@@ -34,6 +34,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** Tests durable methods whose parameters, or whose existence, change between two versions. */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class ChangedOperationsTests {
 
     @RegisterExtension
@@ -166,7 +167,6 @@ class ChangedOperationsTests {
     }
 
     @Test
-    @Tag("system")
     void versionWithoutDurableOperationsReportsOpenOnes(CapturedOutput output) {
         leaveTransferOpen();
 

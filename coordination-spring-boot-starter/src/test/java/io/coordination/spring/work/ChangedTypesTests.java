@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 /** Stores a message, an argument and a result for each change of a type, and reads them with the other version. */
 @Timeout(120)
+@Tag("system")
 class ChangedTypesTests {
 
     private static final List<Change> CHANGES = OrderVersions.all();

@@ -21,6 +21,7 @@ import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 /** Tests where tables are found after the application has replaced its pool. Each pool has one connection. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class ReplacedPoolTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
