@@ -33,6 +33,8 @@ final class Project {
         this.folder = folder;
         this.ports = ports;
         this.libraries = Files.readString(Path.of("target/runtime.classpath")).strip();
+        // Suppress curl's progress meter, which a reader would not see on a terminal
+        Files.writeString(folder.resolve(".curlrc"), "no-progress-meter\nnoproxy = localhost\n");
     }
 
     /** Applies the step's file changes and compiles the sources as Spring Boot's parent POM would. */
@@ -80,8 +82,6 @@ final class Project {
 
     Program startShell(String script) throws IOException {
         var builder = new ProcessBuilder("bash", "-c", withFreePorts(script));
-        // Suppress curl's progress meter, which a reader would not see on a terminal
-        Files.writeString(folder.resolve(".curlrc"), "no-progress-meter\nnoproxy = localhost\n");
         builder.environment().put("CURL_HOME", folder.toString());
         return new Program("shell", builder.directory(folder.toFile()));
     }
