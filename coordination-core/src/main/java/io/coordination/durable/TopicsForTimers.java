@@ -6,6 +6,7 @@ import io.coordination.durable.internal.TimerTopics;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Connects timers to the durable topics of this instance. */
 record TopicsForTimers(LocalTopics topics, LoggedOutbox outbox) implements TimerTopics {
@@ -31,15 +32,28 @@ record TopicsForTimers(LocalTopics topics, LoggedOutbox outbox) implements Timer
     }
 
     @Override
-    public List<String> queryBusyListeners() {
-        return topics.queryProgress().stream()
-                .flatMap(progress -> progress.listeners().stream()
-                        .filter(cursor ->
-                                progress.hasUnsequenced() || progress.handledPosition(cursor) < progress.head())
-                        .map(Cursor::listener)
-                        .filter(name -> !progress.findRunningInstances(name).isEmpty()
-                                && progress.findPause(name).isEmpty()))
-                .toList();
+    public Activity queryActivity() {
+        List<TopicProgress> snapshot = topics.queryProgress();
+        return new Activity(
+                snapshot.stream().flatMap(this::findBusyListeners).toList(),
+                snapshot.stream().mapToLong(TopicProgress::head).sum());
+    }
+
+    private Stream<String> findBusyListeners(TopicProgress progress) {
+        return progress.listeners().stream()
+                .filter(cursor -> progress.hasUnsequenced() || progress.handledPosition(cursor) < progress.head())
+                .map(Cursor::listener)
+                .filter(name ->
+                        isRunning(name, progress) && progress.findPause(name).isEmpty());
+    }
+
+    /** A listener on this instance also counts if its heartbeat is late, such as after a breakpoint. */
+    private boolean isRunning(String listener, TopicProgress progress) {
+        return !progress.findRunningInstances(listener).isEmpty()
+                || topics.allListeners()
+                        .map(local -> local.invoker().name)
+                        .anyMatch(name -> name.topic().equals(progress.topic())
+                                && name.name().equals(listener));
     }
 
     @Override

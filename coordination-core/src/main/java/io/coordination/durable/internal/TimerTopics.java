@@ -13,6 +13,14 @@ public interface TimerTopics {
     /** A message that the firing of a timer has committed to the log. */
     record FiredMessage(Outbox.Row row, MessageId id, boolean hasOutboxRow, Duration lateness) {}
 
+    /**
+     * A snapshot of all topics. If two snapshots are equal and have no busy listener, no listener has run between them.
+     *
+     * @param busyListeners the running listeners that have unhandled messages
+     * @param messageCount the sum of the last positions of the topics
+     */
+    record Activity(List<String> busyListeners, long messageCount) {}
+
     /** @throws IllegalStateException if no synchronizer uses these topics */
     DelayedPublisher publisher();
 
@@ -22,8 +30,8 @@ public interface TimerTopics {
     /** Returns the durable topics of all instances. Blocks. */
     Set<String> queryNames();
 
-    /** Returns the running listeners that have unhandled messages, from one snapshot. Blocks. */
-    List<String> queryBusyListeners();
+    /** Blocks. */
+    Activity queryActivity();
 
     /** Passes the messages to their listeners. Blocks while the broadcast is full. */
     void onFired(List<FiredMessage> messages);

@@ -2,6 +2,7 @@ package io.coordination.test.timer;
 
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
+import io.coordination.durable.internal.TimerTopics.Activity;
 import io.coordination.timer.internal.StoredTimer;
 import io.coordination.timer.internal.TimerName;
 import io.coordination.timer.internal.TimerService;
@@ -53,54 +54,53 @@ public final class TestTimers {
         }
         timers.activate();
         long deadLetters = countDeadLetters();
-        awaitHandled(deadLetters);
         Duration remaining = duration;
-        for (List<StoredTimer> next = timers.store.list(1);
-                !next.isEmpty() && !remaining.isZero();
-                next = timers.store.list(1)) {
-            Duration step = Collections.min(List.of(remaining, next.get(0).dueIn()));
-            if (!step.isNegative()) {
-                timers.store.advance(step);
-                remaining = remaining.minus(step);
-            }
-            awaitHandled(deadLetters);
+        StoredTimer next = awaitHandled(deadLetters);
+        while (next != null && !remaining.isZero()) {
+            Duration step = Collections.min(List.of(remaining, next.dueIn()));
+            timers.store.advance(step);
+            remaining = remaining.minus(step);
+            next = awaitHandled(deadLetters);
         }
     }
 
-    private void awaitHandled(long deadLettersBefore) {
+    /**
+     * Waits for a moment at which no timer is due and no listener is busy, and returns the next timer at that moment.
+     * A timer may fire at any time, so the timers are read between two equal snapshots of the topics.
+     */
+    private @Nullable StoredTimer awaitHandled(long deadLettersBefore) {
         timers.wake();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        // Twice, because a listener may commit a due timer between the two reads of one check
-        int idleChecks = 0;
-        while (idleChecks < 2) {
-            String work = findOpenWork();
+        while (true) {
+            Activity before = timers.topics.queryActivity();
+            StoredTimer next = timers.store.list(1).stream().findFirst().orElse(null);
+            String work = findOpenWork(before, next, timers.topics.queryActivity());
             if (work == null) {
-                idleChecks++;
-                continue;
+                requireNoNewDeadLetter(deadLettersBefore);
+                return next;
             }
-            idleChecks = 0;
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
                 Assertions.fail(work);
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
+    }
+
+    private static @Nullable String findOpenWork(Activity before, @Nullable StoredTimer next, Activity after) {
+        if (next != null && next.dueIn().compareTo(Duration.ZERO) <= 0) {
+            return "The timer \"" + next.id() + "\" has not fired. End the transaction that has changed it.";
+        }
+        if (!after.busyListeners().isEmpty()) {
+            return "The listener \"" + after.busyListeners().get(0)
+                    + "\" has not handled its messages. See the log for its exception.";
+        }
+        return before.equals(after) ? null : "Durable messages keep arriving. Stop their publisher in this test.";
+    }
+
+    private void requireNoNewDeadLetter(long deadLettersBefore) {
         if (countDeadLetters() > deadLettersBefore) {
             Assertions.fail("A listener has failed, and its message is a dead letter. See the log for its exception.");
         }
-    }
-
-    /** Reads the timers first, because a timer becomes a message in one step. */
-    private @Nullable String findOpenWork() {
-        for (StoredTimer timer : timers.store.list(1)) {
-            if (timer.dueIn().isNegative() || timer.dueIn().isZero()) {
-                return "The timer \"" + timer.id() + "\" has not fired. End the transaction that has changed it.";
-            }
-        }
-        return timers.topics.queryBusyListeners().stream()
-                .map(listener -> "The listener \"" + listener
-                        + "\" has not handled its messages. See the log for its exception.")
-                .findAny()
-                .orElse(null);
     }
 
     private long countDeadLetters() {
