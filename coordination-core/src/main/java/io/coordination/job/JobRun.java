@@ -57,7 +57,7 @@ public record JobRun(
         STILL_RUNNING,
         /** An earlier run had crashed, and its lease had not expired yet. */
         CRASH,
-        /** The scheduler had no free thread. */
+        /** Its thread did not start in time, usually because the scheduler had no free one. */
         NO_THREAD,
         /** The store did not respond. */
         STORE_UNAVAILABLE,

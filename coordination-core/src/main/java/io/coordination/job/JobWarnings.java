@@ -44,8 +44,8 @@ final class JobWarnings {
             case STILL_RUNNING -> "An earlier run was still in progress.";
             case CRASH -> "An earlier run had crashed.";
             case NO_THREAD ->
-                "The scheduler had no free thread. Set coordination.jobs.own-threads=true, or raise"
-                        + " spring.task.scheduling.pool.size.";
+                "Its thread did not start in time. If the instance was not overloaded or paused, set"
+                        + " coordination.jobs.own-threads=true, or raise spring.task.scheduling.pool.size.";
             case STORE_UNAVAILABLE -> "The store did not respond.";
             case NO_INSTANCE -> "No instance was ready to run it.";
             case LOCK_BUSY, MINIMUM_HOLD, PAUSED -> "Its lock was busy.";

@@ -1,6 +1,7 @@
 package io.coordination.journal;
 
 import io.coordination.journal.internal.Fingerprint;
+import io.coordination.work.internal.CallerContext;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param values empty if no rollback needs them
  * @param fingerprint supplies the fingerprint, which only a call with an id needs
  */
-record CallArguments(DurableDefinition definition, StoredValues values, Supplier<Fingerprint> fingerprint) {
+record CallArguments(
+        DurableDefinition definition, StoredValues values, Supplier<Fingerprint> fingerprint, CallerContext caller) {
 
     /**
      * Takes a snapshot of the arguments.
@@ -20,11 +22,12 @@ record CallArguments(DurableDefinition definition, StoredValues values, Supplier
      */
     static CallArguments of(DurableDefinition definition, List<@Nullable Object> arguments, boolean hasId) {
         StoredValues values = definition.writeArguments(arguments);
+        CallerContext caller = definition.saveCaller();
         if (!hasId && !values.json().isEmpty()) {
             return new CallArguments(
-                    definition, values, () -> definition.fingerprint(definition.readArguments(values)));
+                    definition, values, () -> definition.fingerprint(definition.readArguments(values)), caller);
         }
         Fingerprint fingerprint = definition.fingerprint(arguments);
-        return new CallArguments(definition, values, () -> fingerprint);
+        return new CallArguments(definition, values, () -> fingerprint, caller);
     }
 }

@@ -4,6 +4,7 @@ import io.coordination.journal.internal.Fingerprint;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationInterceptor;
 import io.coordination.operation.WhenDuplicate;
+import io.coordination.work.internal.CallerContext;
 import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
 import java.util.Collections;
@@ -20,6 +21,7 @@ record DuplicateHandler(
         InterceptedCall call,
         DurableDefinition definition,
         Fingerprint fingerprint,
+        CallerContext caller,
         RunningAttempt attempt,
         JournalComponents components) {
 
@@ -72,6 +74,7 @@ record DuplicateHandler(
             if (outcome == StoredAttempt.DuplicateOutcome.FREE) {
                 return null;
             }
+            requireSameTenant(Objects.requireNonNull(earlierAttempt.step(earlierStepId)));
             if (outcome == StoredAttempt.DuplicateOutcome.OTHER_ARGUMENTS) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.OTHER_ARGUMENTS,
@@ -98,6 +101,16 @@ record DuplicateHandler(
                 components.context().sleep(backoff);
                 backoff = Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
             }
+        }
+    }
+
+    private void requireSameTenant(StoredStep earlier) {
+        if (caller.hasOtherTenantThan(StoredValues.tenantOf(earlier))) {
+            throw new DurableOperationException(
+                    DurableOperationException.Reason.OTHER_ARGUMENTS,
+                    "The id " + call.id() + " belongs to a call of another tenant."
+                            + " All tenants share the ids of operations, so include the tenant in the id.",
+                    null);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import io.coordination.ContextPropagator;
 import io.coordination.journal.internal.Fingerprint;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
@@ -98,7 +99,9 @@ final class DurableCall implements JournaledInterceptor {
                     ? NO_FINGERPRINT
                     : arguments.fingerprint().get();
             intent = newIntent();
-            storedResult = new DuplicateHandler(call, definition, fingerprint, attempt(), components).begin(intent);
+            storedResult = new DuplicateHandler(
+                            call, definition, fingerprint, arguments.caller(), attempt(), components)
+                    .begin(intent);
         } catch (OperationRejectedException | CancellationException | LeaseLostException rejection) {
             throw rejection;
         } catch (RuntimeException failure) {
@@ -121,10 +124,19 @@ final class DurableCall implements JournaledInterceptor {
                 hasId,
                 Objects.requireNonNullElse(call.operation().key(), ""),
                 attempt().locks.collectLocks(call.context()),
-                arguments.values().withFingerprint(fingerprint).toText(),
+                toText(arguments.values()),
                 fingerprint.exact(),
                 definition.rollback() != null,
                 call.options().rollbackTimeout());
+    }
+
+    /** Adds the headers with which a repeated call is compared. */
+    private String toText(StoredValues values) {
+        return call.operation().id() == null
+                ? values.toText()
+                : values.withFingerprint(fingerprint)
+                        .withTenant(arguments.caller().tenant())
+                        .toText();
     }
 
     private boolean hasSucceeded() {
@@ -139,9 +151,7 @@ final class DurableCall implements JournaledInterceptor {
 
     /** The result is stored only if duplicate calls or the rollback of a nested step need it. */
     private String toJson(@Nullable Object result) {
-        return intent().hasId() || !isRoot && intent().hasRollback()
-                ? definition.writeResult(result).withFingerprint(fingerprint).toText()
-                : "";
+        return intent().hasId() || !isRoot && intent().hasRollback() ? toText(definition.writeResult(result)) : "";
     }
 
     @Override
@@ -273,6 +283,7 @@ final class DurableCall implements JournaledInterceptor {
         attempt().updateState(state -> state.markForRollback(intent().id(), result));
     }
 
+    @SuppressWarnings("try") // the scope exists only to be closed
     private void runRollback(Rollback rollback, RollbackContext original) throws Exception {
         RollbackContext context = new RollbackContext(
                 original.id(),
@@ -293,15 +304,12 @@ final class DurableCall implements JournaledInterceptor {
                         .reportHangingRollback(
                                 attempt().rootId(), components.owner().runningProgress(), problem));
         try {
-            attempt()
-                    .locks
-                    .runWithLocks(() -> components
-                            .context()
-                            .workContext()
-                            .rollBack(arguments.values().headers().withoutOwn(), () -> {
-                                rollback.undo(context);
-                                return context;
-                            }));
+            attempt().locks.runWithLocks(() -> {
+                try (ContextPropagator.Scope scope = arguments.caller().enter()) {
+                    rollback.undo(context);
+                }
+                return context;
+            });
         } catch (Exception | Error failure) {
             attempt().onRollbackFailed(definition.name(), failure);
             throw failure;

@@ -3,6 +3,7 @@ package io.coordination.journal;
 import io.coordination.journal.internal.Fingerprint;
 import io.coordination.journal.internal.Parameter;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.work.internal.CallerContext;
 import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.IncompatibleValueException;
 import io.coordination.work.internal.Verification;
@@ -46,6 +47,10 @@ record DurableDefinition(
                 () -> new StoredValues(values.json(), context.workContext().saveForRollback(name))
                         .with(StoredValues.NOTES, values.header(StoredValues.NOTES))
                         .with(NAMES, byName().storedNames()));
+    }
+
+    CallerContext saveCaller() {
+        return refuseFailure("context", "cannot be saved. ", context.workContext()::saveCaller);
     }
 
     Fingerprint fingerprint(List<? extends @Nullable Object> arguments) {

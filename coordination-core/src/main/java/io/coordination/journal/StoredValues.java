@@ -5,6 +5,7 @@ import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.Utf8;
 import java.util.HexFormat;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The arguments or the result of a step, as the journal stores them: a JSON array, and headers on a second line.
@@ -21,6 +22,9 @@ record StoredValues(String json, Headers headers) {
 
     /** The header with the {@link Fingerprint#portable} fingerprint of the call. */
     private static final String FINGERPRINT = Headers.OWN_PREFIX + "fingerprint";
+
+    /** The header with the tenant of a call that has an id. It is missing if the application had no propagator. */
+    private static final String TENANT = Headers.OWN_PREFIX + "tenant";
 
     /** This header is present if the array is only there for release 0.3. */
     private static final String NO_VALUES = Headers.OWN_PREFIX + "empty";
@@ -56,19 +60,27 @@ record StoredValues(String json, Headers headers) {
         return with(FINGERPRINT, fingerprint.portable());
     }
 
-    /**
-     * Whether a step was called with the same arguments. They are erased at its end, so its result has the fingerprint
-     * too.
-     */
+    StoredValues withTenant(@Nullable String tenant) {
+        return tenant == null ? this : new StoredValues(json, headers.withOptional(Map.of(TENANT, tenant)));
+    }
+
+    /** Whether a step was called with the same arguments. */
     static boolean hasSameArguments(StoredStep step, Fingerprint fingerprint) {
-        if (step.intent().fingerprint().equals(fingerprint.exact())) {
-            return true;
-        }
+        return step.intent().fingerprint().equals(fingerprint.exact())
+                || fingerprint.matchesPortable().test(ofCall(step).header(FINGERPRINT));
+    }
+
+    static @Nullable String tenantOf(StoredStep step) {
+        return ofCall(step).headers.get(TENANT);
+    }
+
+    /** The arguments of a step are erased at its end, so its result has the fingerprint and the tenant too. */
+    private static StoredValues ofCall(StoredStep step) {
         End end = step.end();
-        String text = step.intent().arguments().isEmpty() && end != null
-                ? end.result()
-                : step.intent().arguments();
-        return fingerprint.matchesPortable().test(parse(text).header(FINGERPRINT));
+        return parse(
+                step.intent().arguments().isEmpty() && end != null
+                        ? end.result()
+                        : step.intent().arguments());
     }
 
     /** Returns the size of the JSON in UTF-8. The journal escapes all but ASCII, which does not count. */

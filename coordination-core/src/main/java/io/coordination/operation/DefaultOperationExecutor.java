@@ -73,6 +73,7 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
                 threads,
                 defaultOptions,
                 builder.surroundings,
+                builder.workContext,
                 builder.locks,
                 builder.whenFull == WhenFull.WAIT ? builder.offerTimeout : Duration.ZERO,
                 builder.stallThreshold,

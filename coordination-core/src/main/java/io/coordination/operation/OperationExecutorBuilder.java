@@ -1,9 +1,11 @@
 package io.coordination.operation;
 
+import io.coordination.Internal;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,7 @@ public final class OperationExecutorBuilder {
     @Nullable
     DistributedLockManager locks;
 
+    WorkContext workContext = WorkContext.NONE;
     OperationSurroundings surroundings = (id, operation) -> OperationSurroundings.Surrounding.NONE;
     final List<OperationObserver> observers = new ArrayList<>();
 
@@ -186,6 +189,17 @@ public final class OperationExecutorBuilder {
     /** Sets how the context of the submitting thread is propagated to the threads that run an operation. */
     public OperationExecutorBuilder surroundings(OperationSurroundings value) {
         surroundings = Objects.requireNonNull(value, "surroundings");
+        return this;
+    }
+
+    /**
+     * Sets how the application's context reaches other threads.
+     *
+     * @hidden
+     */
+    @Internal
+    public OperationExecutorBuilder workContext(WorkContext value) {
+        workContext = value;
         return this;
     }
 

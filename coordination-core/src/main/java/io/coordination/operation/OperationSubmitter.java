@@ -8,6 +8,8 @@ import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.internal.WorksForOperation;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.time.Moment;
+import io.coordination.work.internal.CallerContext;
+import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ record OperationSubmitter(
         CallingThreadRegistry threads,
         OperationOptions defaultOptions,
         OperationSurroundings surroundings,
+        WorkContext workContext,
         @Nullable DistributedLockManager locks,
         Duration offerTimeout,
         Duration stallThreshold,
@@ -40,7 +43,11 @@ record OperationSubmitter(
         String explicitId = operation.id();
         String id = explicitId == null ? operation.name() + "#" + idSequence.incrementAndGet() : explicitId;
         LockSet lock = operation.lock();
-        return new OperationCall<>(
+        // A recovery and a repeated rollback restore the context of the original call
+        boolean isForEarlierCall =
+                operation.body() instanceof WorksForOperation || operation.body() instanceof RollbackRetry;
+        CallerContext caller = isForEarlierCall ? CallerContext.NONE : workContext.saveCaller();
+        OperationCall<T> call = new OperationCall<>(
                 owner,
                 operation,
                 id,
@@ -50,6 +57,8 @@ record OperationSubmitter(
                 captureContext(id, operation),
                 lock == null ? null : new CallLease(operation, options, lock, locks),
                 stepLock.time.now());
+        call.callerContext = caller;
+        return call;
     }
 
     private Surrounding captureContext(String id, Operation<?> operation) {
@@ -84,7 +93,11 @@ record OperationSubmitter(
     OperationCall<?> joinTarget(OperationCall<?> call) {
         boolean canJoin = call.options.whenDuplicate() == WhenDuplicate.JOIN && !stepLock.shutdown.rejectsSubmissions;
         OperationTask other = canJoin ? stepLock.lifecycle.scheduler.registry.find(call.id) : null;
-        return other != null && call.operation.mayJoin(other.operation) ? (OperationCall<?>) other : null;
+        return other != null
+                        && call.operation.mayJoin(other.operation)
+                        && !call.callerContext.hasOtherTenantThan(other.callerContext.tenant())
+                ? (OperationCall<?>) other
+                : null;
     }
 
     private Admission admitOrWait(
@@ -161,7 +174,8 @@ record OperationSubmitter(
                         + ". Submit it again later, increase the queue capacity, or set when-full to wait.";
             case DUPLICATE ->
                 rejection.task().options.whenDuplicate() == WhenDuplicate.JOIN
-                        ? "an operation with the same id is running with different arguments. Use a different id."
+                        ? "an operation with the same id is running with different arguments, or for another tenant."
+                                + " Use a different id."
                         : "an operation with the same id has not finished yet."
                                 + " Use a different id, or set whenDuplicate to join or replace the existing"
                                 + " operation.";

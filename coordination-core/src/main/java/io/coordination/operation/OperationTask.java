@@ -1,7 +1,9 @@
 package io.coordination.operation;
 
+import io.coordination.ContextPropagator;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.time.Alarm;
+import io.coordination.work.internal.CallerContext;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,6 +38,10 @@ class OperationTask {
     final boolean boundToThread;
 
     final Surrounding surrounding;
+
+    /** Set before the task is admitted. */
+    CallerContext callerContext = CallerContext.NONE;
+
     final long submittedAt;
     final long expiresAt;
 
@@ -278,5 +284,18 @@ class OperationTask {
     @Override
     public String toString() {
         return operation.name() + " (" + id + ")";
+    }
+
+    /** The interceptor of a durable operation restores the context itself, as the journal has stored it. */
+    @SuppressWarnings("try") // the scope exists only to be closed
+    Rollback inCallerContext(Rollback rollback) {
+        if (operation.interceptor() != null) {
+            return rollback;
+        }
+        return context -> {
+            try (ContextPropagator.Scope scope = callerContext.enter()) {
+                rollback.undo(context);
+            }
+        };
     }
 }

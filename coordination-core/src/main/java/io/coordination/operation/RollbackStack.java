@@ -116,7 +116,8 @@ final class RollbackStack {
         Rollback rollback = Objects.requireNonNull(task.operation.rollback());
         RollbackContext context = Objects.requireNonNull(lastAttempt).context();
         Operation<Boolean> retry = Operation.of(
-                        "repeated-rollback", new RollbackRetry(rollback, context, task.surrounding))
+                        "repeated-rollback",
+                        new RollbackRetry(task.inCallerContext(rollback), context, task.surrounding))
                 .withTimeout(options().rollbackTimeout());
         for (OperationTask enclosing = task; enclosing != null; enclosing = enclosing.outer) {
             String key = enclosing.operation.key();

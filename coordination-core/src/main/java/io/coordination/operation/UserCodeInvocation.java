@@ -46,9 +46,13 @@ final class UserCodeInvocation {
         call.thread = RunningBody.threadName();
         call.runningBody = runningBody;
         OperationCall<?> previous = threads.enter(call);
-        Scope scope = enterContext(call);
+        Scope callerScope = Scope.NONE;
+        Scope scope = Scope.NONE;
         Object result = null;
         try {
+            // Unlike a trace, a tenant that cannot be restored fails the attempt
+            callerScope = call.callerContext.enter()::close;
+            scope = enterContext(call);
             thrown = call.cancellation();
             if (thrown == null) {
                 result = runUnderLease();
@@ -57,6 +61,7 @@ final class UserCodeInvocation {
             thrown = failure;
         } finally {
             close(scope);
+            close(callerScope);
             runningBody.leave();
             threads.enter(previous);
             call.thread = null;
@@ -119,7 +124,8 @@ final class UserCodeInvocation {
     }
 
     /** Runs a rollback. The interrupt that ended the body is suppressed while the rollback runs. */
-    void runRollback(OperationCall<?> target, Rollback userRollback, RollbackContext context) {
+    void runRollback(OperationCall<?> target, Rollback declared, RollbackContext context) {
+        Rollback userRollback = target.inCallerContext(declared);
         OperationInterceptor interceptor = target.interceptor;
         Rollback rollback = interceptor == null
                 ? userRollback

@@ -1,21 +1,50 @@
 package io.coordination.state;
 
+import io.coordination.ContextPropagator;
 import io.coordination.Transactions;
 import io.coordination.runtime.Observers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.CallerContext;
+import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /** The clocks, executors, limits and observers shared by the state machines of one {@link StateManagers}. */
 record MachineSettings(
         TimeSource time,
         Scheduler scheduler,
         Executor workers,
+        WorkContext workContext,
         Observers<StateObserver> observers,
         int maximumWaiting,
         Duration waitAtMost,
         int history,
         Transactions transactions,
-        AtomicBoolean closed) {}
+        AtomicBoolean closed) {
+
+    interface Task {
+        void run() throws InterruptedException;
+    }
+
+    /** Runs the work on another thread, in the context of the calling one. */
+    @SuppressWarnings("try") // the scope exists only to be closed
+    void runOnWorker(Task work, Consumer<Throwable> onFailure) {
+        CallerContext caller;
+        try {
+            caller = workContext.saveCaller();
+        } catch (RuntimeException failure) {
+            onFailure.accept(failure);
+            return;
+        }
+        workers.execute(() -> {
+            try (ContextPropagator.Scope scope = caller.enter()) {
+                work.run();
+            } catch (InterruptedException | RuntimeException | Error failure) {
+                onFailure.accept(failure);
+            }
+        });
+    }
+}

@@ -163,13 +163,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         if (lock.isHeldByCurrentThread()) {
             defer(request);
         } else {
-            settings.workers().execute(() -> {
-                try {
-                    result.complete(run(request));
-                } catch (InterruptedException | RuntimeException | Error failure) {
-                    result.completeExceptionally(failure);
-                }
-            });
+            settings.runOnWorker(() -> result.complete(run(request)), result::completeExceptionally);
         }
         return result;
     }

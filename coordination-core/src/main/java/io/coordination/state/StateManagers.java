@@ -1,5 +1,6 @@
 package io.coordination.state;
 
+import io.coordination.Internal;
 import io.coordination.Transactions;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SystemScheduler;
@@ -7,6 +8,7 @@ import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ public final class StateManagers implements AutoCloseable {
                 builder.time,
                 scheduler,
                 builder.workers,
+                builder.workContext,
                 new Observers<>(builder.observers),
                 builder.maximumWaiting,
                 builder.waitAtMost,
@@ -88,6 +91,7 @@ public final class StateManagers implements AutoCloseable {
         private @Nullable Scheduler scheduler;
         private Executor workers = Workers.onDemand("coordination-state");
         private final List<StateObserver> observers = new ArrayList<>(List.of(new StateLog()));
+        private WorkContext workContext = WorkContext.NONE;
         private int maximumWaiting = 1_024;
         private Duration waitAtMost = Duration.ofSeconds(30);
         private int history = 100;
@@ -110,6 +114,17 @@ public final class StateManagers implements AutoCloseable {
         /** Sets the executor for asynchronous requests. By default, they run on dedicated threads. */
         public Builder workers(Executor value) {
             workers = Objects.requireNonNull(value, "workers");
+            return this;
+        }
+
+        /**
+         * Sets how the application's context reaches other threads.
+         *
+         * @hidden
+         */
+        @Internal
+        public Builder workContext(WorkContext value) {
+            workContext = value;
             return this;
         }
 

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,12 +167,13 @@ final class TransitionAttempt<S, E> {
 
     private void undoLater(DefaultTransitionContext<S, E> context) {
         TransitionRecord<S> entry = Objects.requireNonNull(request.record);
-        Runnable work = () -> undoNow(context)
-                .forEach(failure -> settings.observers().tell(observer -> observer.notUndone(machine, entry, failure)));
+        Consumer<Throwable> report =
+                failure -> settings.observers().tell(observer -> observer.notUndone(machine, entry, failure));
+        Runnable work = () -> undoNow(context).forEach(report);
         if (settings.transactions().hasRoom()) {
             work.run();
         } else {
-            settings.workers().execute(work);
+            settings.runOnWorker(work::run, report);
         }
     }
 

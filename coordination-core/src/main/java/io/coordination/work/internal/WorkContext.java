@@ -26,9 +26,9 @@ public interface WorkContext {
         return Headers.NONE;
     }
 
-    /** Runs a rollback in the process that has run the body, perhaps on the caller's own thread. */
-    default <T> T rollBack(Headers headers, Callable<T> call) throws Exception {
-        return call.call();
+    /** Saves the context of the calling thread for work that stays in this process. */
+    default CallerContext saveCaller() {
+        return CallerContext.NONE;
     }
 
     /** Runs a rollback that was read from the journal. */

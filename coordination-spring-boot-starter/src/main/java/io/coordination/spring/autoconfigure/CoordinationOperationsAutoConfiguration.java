@@ -21,6 +21,7 @@ import io.coordination.spring.surroundings.LayeredSurroundings;
 import io.coordination.spring.surroundings.LogKeys;
 import io.coordination.spring.surroundings.PropagatedContext;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.WorkContext;
 import io.micrometer.context.ContextSnapshotFactory;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
@@ -60,11 +61,13 @@ public final class CoordinationOperationsAutoConfiguration {
             ObjectProvider<DistributedLockManager> locks,
             ObjectProvider<OperationObserver> observers,
             ObjectProvider<OperationSurroundings> surroundings,
+            WorkContext workContext,
             Environment environment) {
         OperationExecutorBuilder builder = properties
                 .operations()
                 .builder()
                 .timeSource(time)
+                .workContext(workContext)
                 .surroundings(
                         new LayeredSurroundings(surroundings.orderedStream().toList()));
         CommonConfiguration.createVirtualThreadExecutor("coordination-operations-", environment)

@@ -15,6 +15,7 @@ import io.coordination.spring.internal.UsedBeans;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateManagers;
 import io.coordination.state.StateObserver;
+import io.coordination.work.internal.WorkContext;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -36,9 +37,12 @@ public final class CoordinationStateAutoConfiguration {
             LocalInstance instance,
             ObjectProvider<StateObserver> observers,
             ObjectProvider<Transactions> transactions,
+            WorkContext workContext,
             Environment environment) {
-        StateManagers.Builder builder =
-                StateManagers.builder().timeSource(instance.time()).scheduler(instance.scheduler());
+        StateManagers.Builder builder = StateManagers.builder()
+                .timeSource(instance.time())
+                .scheduler(instance.scheduler())
+                .workContext(workContext);
         transactions.ifUnique(builder::transactions);
         CommonConfiguration.createVirtualThreadExecutor("coordination-state-", environment)
                 .ifPresent(builder::workers);

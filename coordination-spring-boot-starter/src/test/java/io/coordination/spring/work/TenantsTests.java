@@ -17,6 +17,8 @@ import io.coordination.jdbc.StoreSource;
 import io.coordination.operation.RollbackContext;
 import io.coordination.spring.work.Deployments.Calls;
 import io.coordination.spring.work.Deployments.Instance;
+import io.coordination.state.SharedStates;
+import io.coordination.state.StateDefinition;
 import io.coordination.timer.Timers;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -182,6 +184,8 @@ class TenantsTests {
                 .containsExactlyInAnyOrder("sold tea", "shipped tea", "mailed tea", "cancelled failing"));
         assertThat(TENANT.get()).isEqualTo(north);
         assertTimerBelongsToItsTenant(instance.bean(Timers.class), north);
+        TENANT.remove();
+        assertThatThrownBy(() -> instance.bean(Sales.class).sell("tea")).hasMessageContaining("another tenant");
     }
 
     private void assertTimerBelongsToItsTenant(Timers timers, String tenant) {
@@ -224,6 +228,7 @@ class TenantsTests {
 
         assertThatThrownBy(() -> instance.bean(Timers.class).publishAfter("sales", "1", "tea", Duration.ZERO))
                 .hasMessageContaining("Give each tenant a schema");
+        assertAsynchronousTransitionIsStoredForTheTenant(instance.bean(SharedStates.class));
         instance.publish("news", "tea");
         TENANT.remove();
         instance.publish("sales", "milk", PublishOptions.defaults().withHeader("tenant", "north"));
@@ -236,6 +241,17 @@ class TenantsTests {
                         "select id from coordination_outbox_log union select id from coordination_operation_end"))
                 .isEmpty();
         assertThat(output).contains("records its success after its transaction");
+    }
+
+    private static void assertAsynchronousTransitionIsStoredForTheTenant(SharedStates states) {
+        StateDefinition<String, String> order = StateDefinition.<String, String>named("order")
+                .initial("new")
+                .transition("new", "paid")
+                .build();
+
+        states.of(order, "17").transitionToAsync("paid").join().orThrow();
+
+        assertThat(states.of(order, "17").state()).isEqualTo("paid");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.coordination.spring.internal.context;
 
 import io.coordination.lock.internal.WaitTracer;
 import io.coordination.runtime.LogText;
+import io.coordination.work.internal.CallerContext;
 import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.WorkContext;
 import io.micrometer.observation.Observation;
@@ -97,10 +98,9 @@ public final class WorkObservations implements WorkContext, WaitTracer, SmartIni
         return withTrace(headers, trace);
     }
 
-    /** The operation's own observation covers this rollback. */
     @Override
-    public <T> T rollBack(Headers headers, Callable<T> call) throws Exception {
-        return inner.rollBack(headers, call);
+    public CallerContext saveCaller() {
+        return inner.saveCaller();
     }
 
     @Override
