@@ -82,6 +82,9 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         @Override
         public boolean mayJoin(OperationInterceptor.Factory other) {
             return other instanceof InterceptorFactory factory
+                    && !arguments
+                            .caller()
+                            .hasOtherTenantThan(factory.arguments.caller().tenant())
                     && factory.arguments
                             .fingerprint()
                             .get()

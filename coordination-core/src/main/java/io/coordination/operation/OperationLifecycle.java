@@ -35,7 +35,7 @@ final class OperationLifecycle {
      */
     Admission startNested(OperationTask task, OperationTask outer, Moment now, LifecycleEffects effects) {
         OperationTask duplicate = scheduler.registry.find(task.id);
-        if (duplicate != null && task.replacesDuplicate() && duplicate.isPending()) {
+        if (duplicate != null && task.replaces(duplicate)) {
             scheduler.endUnstarted(duplicate, OperationScheduler.createReplacedCompletion(duplicate, now.nanos()));
         }
         Admission.Refused refused = scheduler.validateNested(task, outer, now.nanos());

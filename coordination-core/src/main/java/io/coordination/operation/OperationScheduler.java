@@ -74,7 +74,7 @@ final class OperationScheduler {
 
     private boolean isIdInUse(OperationTask task) {
         OperationTask other = registry.find(task.id);
-        return other != null && !(task.replacesDuplicate() && other.isPending());
+        return other != null && !task.replaces(other);
     }
 
     /** Returns the rejection if the operation cannot wait for its dependencies, otherwise null. */

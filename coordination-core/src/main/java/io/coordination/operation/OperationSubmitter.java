@@ -93,9 +93,7 @@ record OperationSubmitter(
     OperationCall<?> joinTarget(OperationCall<?> call) {
         boolean canJoin = call.options.whenDuplicate() == WhenDuplicate.JOIN && !stepLock.shutdown.rejectsSubmissions;
         OperationTask other = canJoin ? stepLock.lifecycle.scheduler.registry.find(call.id) : null;
-        return other != null
-                        && call.operation.mayJoin(other.operation)
-                        && !call.callerContext.hasOtherTenantThan(other.callerContext.tenant())
+        return other != null && call.operation.mayJoin(other.operation) && call.isOfSameTenant(other)
                 ? (OperationCall<?>) other
                 : null;
     }
@@ -173,12 +171,18 @@ record OperationSubmitter(
                 "the queue of " + executor + " is full: " + describeCapacity(rules)
                         + ". Submit it again later, increase the queue capacity, or set when-full to wait.";
             case DUPLICATE ->
-                rejection.task().options.whenDuplicate() == WhenDuplicate.JOIN
-                        ? "an operation with the same id is running with different arguments, or for another tenant."
-                                + " Use a different id."
-                        : "an operation with the same id has not finished yet."
+                switch (rejection.task().options.whenDuplicate()) {
+                    case JOIN ->
+                        "an operation with the same id is running with different arguments, or for another tenant."
+                                + " Use a different id.";
+                    case REPLACE ->
+                        "an operation with the same id has not finished yet. It cannot be replaced if it has"
+                                + " started, or belongs to another tenant. Use a different id.";
+                    case REJECT ->
+                        "an operation with the same id has not finished yet."
                                 + " Use a different id, or set whenDuplicate to join or replace the existing"
                                 + " operation.";
+                };
             case CYCLE -> "it would depend on itself: " + DependencyOrder.formatPath(rejection.path()) + ".";
             case UNKNOWN_DEPENDENCY ->
                 "it depends on " + rejection.path().get(1)

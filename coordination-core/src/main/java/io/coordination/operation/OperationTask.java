@@ -146,9 +146,13 @@ class OperationTask {
         return state == State.WAITING || state == State.QUEUED;
     }
 
-    /** Whether this operation replaces an operation with the same id that has not started. */
-    boolean replacesDuplicate() {
-        return options.whenDuplicate() == WhenDuplicate.REPLACE;
+    /** Whether this operation replaces the given one, which has the same id. */
+    boolean replaces(OperationTask duplicate) {
+        return options.whenDuplicate() == WhenDuplicate.REPLACE && duplicate.isPending() && isOfSameTenant(duplicate);
+    }
+
+    boolean isOfSameTenant(OperationTask other) {
+        return !callerContext.hasOtherTenantThan(other.callerContext.tenant());
     }
 
     OperationRun requireRun() {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.ContextPropagator;
 import io.coordination.annotation.AtomicOperation;
+import io.coordination.journal.DurableOperation;
+import io.coordination.journal.DurableOperations;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
+import io.coordination.operation.OperationExecutorBuilder;
 import io.coordination.operation.OperationHandle;
 import io.coordination.operation.WhenDuplicate;
 import io.coordination.spring.work.Deployments.Instance;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,6 +144,41 @@ class CallerContextTests {
             TENANT.set("south");
             assertThatThrownBy(() -> operations.submit(quote)).hasMessageContaining("another tenant");
         } finally {
+            answer.complete("done");
+        }
+    }
+
+    @Test
+    void operationOfAnotherTenantIsNotReplaced() throws Exception {
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        operations.submit(Operation.of("block", context -> answer.get()));
+        Operation<String> refresh = Operation.of("refresh", context -> TENANT.get())
+                .withId("refresh")
+                .withOptions(options -> options.withWhenDuplicate(WhenDuplicate.REPLACE));
+        OperationHandle<String> queued = operations.submit(refresh);
+        try {
+            TENANT.set("south");
+            assertThatThrownBy(() -> operations.submit(refresh)).hasMessageContaining("another tenant");
+        } finally {
+            answer.complete("done");
+        }
+
+        assertThat(queued.await()).isEqualTo("north");
+    }
+
+    @Test
+    void durableCallOfAnotherTenantIsNotJoinedInTheApplicationsOwnExecutor() {
+        DurableOperation<String, String> quote = instance.bean(DurableOperations.class)
+                .define("quote", String.class, String.class)
+                .register();
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        Supplier<Operation<String>> call = () -> quote.of("tea", context -> answer.get())
+                .withId("tea")
+                .withOptions(options -> options.withWhenDuplicate(WhenDuplicate.JOIN));
+        try (AtomicOperationExecutor own = new OperationExecutorBuilder().build()) {
+            own.submit(call.get());
+            TENANT.set("south");
+            assertThatThrownBy(() -> own.submit(call.get())).hasMessageContaining("another tenant");
             answer.complete("done");
         }
     }
