@@ -324,7 +324,6 @@
                         <showWarnings>true</showWarnings>
                         <compilerArgs>
                             <arg>-Xlint:all,-processing</arg>
-                            <arg>-Werror</arg>
                         </compilerArgs>
                     </configuration>
                     <executions>
@@ -347,9 +346,6 @@
                         <jvmTarget>${maven.compiler.release}</jvmTarget>
                         <!-- It would outlive the build -->
                         <useDaemon>false</useDaemon>
-                        <args>
-                            <arg>-Werror</arg>
-                        </args>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -551,9 +547,23 @@
             </properties>
         </profile>
         <profile>
-            <!-- Checks the format, and compiles with Error Prone and NullAway. Needs "clean", as only changed modules are compiled. -->
+            <!-- Checks the format, and compiles with Error Prone and NullAway. Needs "clean", as only changed modules are compiled.
+                 Warnings fail only this profile, because a newer JDK may add warnings. -->
             <id>lint</id>
             <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.jetbrains.kotlin</groupId>
+                            <artifactId>kotlin-maven-plugin</artifactId>
+                            <configuration>
+                                <args>
+                                    <arg>-Werror</arg>
+                                </args>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
                 <plugins>
                     <plugin>
                         <groupId>com.diffplug.spotless</groupId>
@@ -585,6 +595,7 @@
                                 </path>
                             </annotationProcessorPaths>
                             <compilerArgs combine.children="append">
+                                <arg>-Werror</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
                                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
