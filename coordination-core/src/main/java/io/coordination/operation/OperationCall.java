@@ -3,6 +3,7 @@ package io.coordination.operation;
 import io.coordination.lock.Lease;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.ResultFuture.Milestone;
+import io.coordination.operation.internal.OutcomeFuture;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Alarm;
@@ -64,7 +65,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     private final long submittedMicros;
 
     /** The outcome, for waiting threads. Callers cannot attach stages to it, so completing it never runs user code. */
-    private final CompletableFuture<T> outcomeFuture = new CompletableFuture<>();
+    private final CompletableFuture<T> outcomeFuture = new OutcomeFuture<>();
     /** Created on demand, like {@code settled}. */
     private volatile @Nullable ResultFuture<T> result;
 

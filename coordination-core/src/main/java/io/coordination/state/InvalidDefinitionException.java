@@ -8,6 +8,7 @@ public final class InvalidDefinitionException extends CoordinationException {
 
     private static final long serialVersionUID = 1;
 
+    @SuppressWarnings("serial") // List.copyOf returns a serializable list
     private final List<String> problems;
 
     InvalidDefinitionException(String name, List<String> problems) {

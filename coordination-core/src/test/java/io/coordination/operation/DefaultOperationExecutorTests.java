@@ -260,6 +260,10 @@ class DefaultOperationExecutorTests {
                         OperationRejectedException.class,
                         rejection -> assertThat(rejection.reason()).isEqualTo(Reason.SHUT_DOWN));
         assertThatThrownBy(queued::await).isInstanceOf(OperationCancelledException.class);
+        assertThatThrownBy(queued.result()::join).isInstanceOf(OperationCancelledException.class);
+        assertThatThrownBy(() -> queued.result().getNow(null)).isInstanceOf(OperationCancelledException.class);
+        assertThatThrownBy(() -> queued.result().get(1, TimeUnit.SECONDS))
+                .isInstanceOf(OperationCancelledException.class);
         proceed.countDown();
         termination.get(10, TimeUnit.SECONDS);
         assertThat(running.await()).isEqualTo(1);
