@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.FileSystemGeneratedFiles;
@@ -51,6 +53,12 @@ import org.springframework.javapoet.ClassName;
 class AheadOfTimeTests {
 
     private static final ReflectionHintsPredicates REFLECTION = RuntimeHintsPredicates.reflection();
+    private static final String REQUIRED_JARS = "spring-(core|jcl|beans|context|aop|expression|messaging)"
+            + "|spring-boot(-autoconfigure)?|micrometer-(observation|commons)|commons-logging|slf4j-api|logback-.*"
+            + "|jspecify|jakarta.annotation-api|coordination-core|tls-channel";
+    private static final String JDBC_JARS =
+            "spring-(tx|jdbc)|spring-boot-(jdbc|sql|transaction|persistence)|HikariCP|h2";
+
     private static final RuntimeHints hints = new RuntimeHints();
 
     @TempDir
@@ -68,9 +76,9 @@ class AheadOfTimeTests {
 
     @Test
     void applicationRunsFromGeneratedCode() throws Exception {
-        compile();
         List<Path> classPath = new ArrayList<>(IsolatedClassPath.testClassPath());
         classPath.add(generatedDirectory);
+        compile(generatedDirectory, classPath);
         assertThat(IsolatedClassPath.call(classPath, TicketOffice.class, "useGenerated"))
                 .containsExactly(
                         "reserved A12",
@@ -80,6 +88,21 @@ class AheadOfTimeTests {
                         "1 lease in jdbc",
                         "UP",
                         "cached [1, 1, 2]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {REQUIRED_JARS, REQUIRED_JARS + "|" + JDBC_JARS})
+    void applicationWithoutOptionalLibrariesRunsFromGeneratedCode(String jars, @TempDir Path folder) throws Exception {
+        List<Path> classPath = new ArrayList<>(IsolatedClassPath.testClassPath());
+        classPath.removeIf(entry ->
+                Files.isRegularFile(entry) && !entry.getFileName().toString().matches("(" + jars + ")-\\d.*"));
+
+        IsolatedClassPath.call(classPath, SmallApplication.class, "processAheadOfTime", folder.toString());
+        classPath.addAll(List.of(folder, folder.resolve("classes"), folder.resolve("resources")));
+        compile(folder, classPath);
+
+        assertThat(IsolatedClassPath.call(classPath, SmallApplication.class, "generatedBeans"))
+                .contains("coordinationLockManagerLifecycle");
     }
 
     @Test
@@ -162,13 +185,10 @@ class AheadOfTimeTests {
         return (GenericApplicationContext) abandoned.getApplicationContext();
     }
 
-    private static void compile() throws IOException {
-        List<String> arguments =
-                new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", generatedDirectory.toString(), "-cp"));
-        arguments.add(Stream.concat(Stream.of(generatedDirectory), IsolatedClassPath.testClassPath().stream())
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator)));
-        try (Stream<Path> files = Files.walk(generatedDirectory)) {
+    private static void compile(Path folder, List<Path> classPath) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", folder.toString(), "-cp"));
+        arguments.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        try (Stream<Path> files = Files.walk(folder)) {
             files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
         }
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))

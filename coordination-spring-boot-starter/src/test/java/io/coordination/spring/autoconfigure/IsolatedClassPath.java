@@ -19,9 +19,9 @@ final class IsolatedClassPath {
                 .toList();
     }
 
-    /** Invokes a public static method without parameters, and returns its result. */
+    /** Invokes a public static method, and returns its result. */
     @SuppressWarnings("unchecked")
-    static List<String> call(List<Path> classPath, Class<?> type, String method) throws Exception {
+    static List<String> call(List<Path> classPath, Class<?> type, String method, Object... arguments) throws Exception {
         URL[] urls = new URL[classPath.size()];
         for (int i = 0; i < urls.length; i++) {
             urls[i] = classPath.get(i).toUri().toURL();
@@ -30,8 +30,10 @@ final class IsolatedClassPath {
         ClassLoader original = thread.getContextClassLoader();
         try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
             thread.setContextClassLoader(loader);
-            return (List<String>)
-                    loader.loadClass(type.getName()).getMethod(method).invoke(null);
+            return (List<String>) loader.loadClass(type.getName())
+                    .getMethod(
+                            method, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new))
+                    .invoke(null, arguments);
         } finally {
             thread.setContextClassLoader(original);
         }

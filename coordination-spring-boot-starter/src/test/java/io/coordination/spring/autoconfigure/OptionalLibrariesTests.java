@@ -7,11 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Starts complete applications, each on its own classpath that lacks the jars of some libraries. For every ordered pair
  * of Actuator, Micrometer, JDBC, web, Reactor and Jackson, some application lacks the first library and has the second.
+ * Each is also processed ahead of time, which inspects more members of the beans than a startup does.
  */
+@Tag("integration")
 class OptionalLibrariesTests {
 
     private static final List<String> ACTUATOR = List.of("spring-boot-actuator", "spring-boot-health");
@@ -26,6 +29,8 @@ class OptionalLibrariesTests {
             "spring-r2dbc",
             "r2dbc-spi",
             "spring-tx",
+            // It requires spring-tx
+            "spring-data-redis",
             "spring-boot-transaction",
             "HikariCP",
             "h2-",
@@ -36,15 +41,18 @@ class OptionalLibrariesTests {
             "spring-boot-tomcat",
             "spring-boot-servlet",
             "spring-boot-http",
-            "tomcat-");
+            "tomcat-embed-core",
+            "tomcat-embed-websocket");
     private static final List<String> REACTOR = List.of("reactor-", "reactive-streams");
     private static final List<String> JACKSON = List.of("jackson-", "spring-boot-jackson");
     private static final List<String> CONTEXT_PROPAGATION = List.of("context-propagation");
     private static final List<String> VALIDATION =
             List.of("jakarta.validation", "hibernate-validator", "spring-boot-validation");
-    private static final List<String> CACHES =
-            List.of("spring-context-support", "caffeine-", "jcache-", "cache-api", "spring-data-redis");
+    private static final List<String> CACHES = List.of("spring-context-support", "caffeine-", "jcache-", "cache-api");
     private static final List<String> ADAPTERS = List.of("shedlock-", "spring-integration-");
+
+    @TempDir
+    Path generated;
 
     @Test
     @Tag("system")
@@ -118,7 +126,7 @@ class OptionalLibrariesTests {
     }
 
     /** Returns the bean names after the application has acquired a lock, run an operation and handled a message. */
-    private static List<String> runWithoutLibraries(List<List<String>> libraries) throws Exception {
+    private List<String> runWithoutLibraries(List<List<String>> libraries) throws Exception {
         List<Path> classPath = new ArrayList<>(IsolatedClassPath.testClassPath());
         libraries.stream()
                 .flatMap(List::stream)
@@ -126,6 +134,7 @@ class OptionalLibrariesTests {
                                 entry -> entry.getFileName().toString().startsWith(jar)))
                         .as("a jar name starts with %s", jar)
                         .isTrue());
+        IsolatedClassPath.call(classPath, SmallApplication.class, "processAheadOfTime", generated.toString());
         return IsolatedClassPath.call(classPath, SmallApplication.class, "beans");
     }
 }

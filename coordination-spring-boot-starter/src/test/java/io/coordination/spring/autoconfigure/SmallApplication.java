@@ -10,6 +10,7 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import java.util.List;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringApplicationAotProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
@@ -17,6 +18,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.SpringProperties;
 
 /**
  * An application that acquires a lock, runs an operation, uses a cache and sends itself a message. It references no optional library,
@@ -54,10 +56,14 @@ public class SmallApplication {
         received = word;
     }
 
-    /** Starts the application, exercises it, stops it, and returns the names of the starter's beans. */
-    public static List<String> beans() throws InterruptedException {
-        try (ConfigurableApplicationContext context = SpringApplication.run(
-                SmallApplication.class,
+    public static void main(String[] arguments) {
+        start().close();
+    }
+
+    private static ConfigurableApplicationContext start() {
+        SpringApplication application = new SpringApplication(SmallApplication.class);
+        application.setMainApplicationClass(SmallApplication.class);
+        return application.run(
                 "--spring.main.web-application-type=none",
                 "--spring.main.banner-mode=off",
                 "--coordination.store=local",
@@ -65,7 +71,30 @@ public class SmallApplication {
                 "--spring.datasource.generate-unique-name=true",
                 "--management.endpoints.web.exposure.include=*",
                 "--management.endpoints.jmx.exposure.include=*",
-                "--spring.jmx.enabled=true")) {
+                "--spring.jmx.enabled=true");
+    }
+
+    /** Generates code into the folders sources, resources and classes, as {@code spring-boot:process-aot} does. */
+    public static void processAheadOfTime(String folder) throws Exception {
+        SpringApplicationAotProcessor.main(new String[] {
+            SmallApplication.class.getName(),
+            folder + "/sources",
+            folder + "/resources",
+            folder + "/classes",
+            "com.example",
+            "small"
+        });
+    }
+
+    /** Like {@link #beans}, but starts from the generated code. */
+    public static List<String> generatedBeans() throws InterruptedException {
+        SpringProperties.setFlag("spring.aot.enabled");
+        return beans();
+    }
+
+    /** Starts the application, exercises it, stops it, and returns the names of the starter's beans. */
+    public static List<String> beans() throws InterruptedException {
+        try (ConfigurableApplicationContext context = start()) {
             context.getBean(DistributedLockManager.class)
                     .acquire(Resource.named("report"))
                     .close();

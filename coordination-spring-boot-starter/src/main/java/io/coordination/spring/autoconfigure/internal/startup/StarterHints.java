@@ -13,7 +13,6 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Registers native image hints for the SQL and Lua scripts, and for the classes that the starter uses to detect
@@ -56,19 +55,14 @@ public final class StarterHints implements RuntimeHintsRegistrar {
         hints.resources().registerPattern("io/coordination/redis/*.lua");
         hints.resources().registerPattern("io/coordination/spring/internal/defaults-*.properties");
         hints.resources().registerPattern("io/coordination/spring/page/page.*");
-        for (String name : SpringTasks.WRAPPER_CLASS_NAMES) {
-            // Register the fields individually, because Spring 6 and 7 use different member categories for all fields
-            ifPresent(
-                    name,
-                    classLoader,
-                    type -> ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField));
-        }
+        SpringTasks.WRAPPER_CLASS_NAMES.forEach(
+                name -> ifPresent(name, classLoader, type -> registerFields(type, hints)));
         ifPresent("com.zaxxer.hikari.pool.ProxyConnection", classLoader, type -> {
-            ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField);
+            registerFields(type, hints);
             hints.proxies().registerJdkProxy(Connection.class);
             hints.reflection().registerType(Connection.class, MemberCategory.INVOKE_PUBLIC_METHODS);
         });
-        ReflectionUtils.doWithLocalFields(SimpleKey.class, hints.reflection()::registerField);
+        registerFields(SimpleKey.class, hints);
         hints.reflection()
                 .registerTypeIfPresent(
                         classLoader,
@@ -77,7 +71,7 @@ public final class StarterHints implements RuntimeHintsRegistrar {
         ifPresent(
                 "org.springframework.data.redis.cache.DefaultRedisCacheWriter",
                 classLoader,
-                type -> ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField));
+                type -> registerFields(type, hints));
         ifPresent(Boot3HealthIndicator.TYPE, classLoader, hints.proxies()::registerJdkProxy);
         for (String name : Boot3HealthIndicator.REFLECTED) {
             hints.reflection()
@@ -109,6 +103,15 @@ public final class StarterHints implements RuntimeHintsRegistrar {
                 .registerType(Thread.class, MemberCategory.INVOKE_PUBLIC_METHODS)
                 .registerTypeIfPresent(classLoader, "java.lang.Thread$Builder", MemberCategory.INVOKE_PUBLIC_METHODS);
         OPTIONAL_LIBRARY_CLASSES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
+    }
+
+    /** Registers the fields individually, because Spring 6 and 7 use different member categories for all fields. */
+    private static void registerFields(Class<?> type, RuntimeHints hints) {
+        try {
+            List.of(type.getDeclaredFields()).forEach(hints.reflection()::registerField);
+        } catch (NoClassDefFoundError missingLibrary) {
+            // A field has a type of a library that the application lacks, so the application cannot use this class
+        }
     }
 
     private static void ifPresent(String name, @Nullable ClassLoader classLoader, Consumer<Class<?>> action) {
