@@ -5,6 +5,9 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
@@ -24,35 +27,45 @@ public class BoxOffice {
     private static final int FIRST_PORT = 8080;
     private static final List<String> INSTANCE_NAMES = List.of("box-a", "box-b", "box-c");
 
-    public static void main(String[] args) throws InterruptedException {
+    public static void main(String[] args) {
         var options = new SimpleCommandLinePropertySource(args);
         String instanceName = options.getProperty("box");
+        ConfigurableApplicationContext instance;
         if (options.containsProperty("copy")) {
-            startOnFirstFreePort(args);
+            instance = startOnFirstFreePort(args);
         } else if (instanceName != null) {
-            start(instanceName, List.of("one-instance"), args);
+            instance = start(instanceName, List.of("one-instance"), args);
         } else {
-            startAll(args);
+            instance = startAll(args);
         }
+        LoggerFactory.getLogger(BoxOffice.class)
+                .info(
+                        "The box office is open at http://localhost:{}",
+                        instance.getEnvironment().getProperty("local.server.port"));
     }
 
     /** Starts an instance in this JVM, and returns when it accepts requests. */
-    static ConfigurableApplicationContext start(String instanceName, List<String> profiles, String... args)
-            throws InterruptedException {
+    static ConfigurableApplicationContext start(String instanceName, List<String> profiles, String... args) {
+        return new InstanceThreadGroup(instanceName)
+                .start(application(instanceName, profiles), args)
+                .join();
+    }
+
+    private static SpringApplication application(String instanceName, List<String> profiles) {
         var application = new SpringApplication(BoxOffice.class);
         application.setMainApplicationClass(BoxOffice.class);
         application.setAdditionalProfiles(profiles.toArray(String[]::new));
         application.setDefaultProperties(Map.of("box", instanceName));
-        return new InstanceThreadGroup(instanceName).call(() -> application.run(args));
+        return application;
     }
 
-    private static void startOnFirstFreePort(String... args) throws InterruptedException {
+    private static ConfigurableApplicationContext startOnFirstFreePort(String... args) {
         String instanceName = INSTANCE_NAMES.stream()
                 .filter(candidate -> isPortFree(FIRST_PORT + INSTANCE_NAMES.indexOf(candidate)))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalStateException("The ports 8080 to 8082 are in use. Stop one of the instances."));
-        start(instanceName, List.of("one-instance", "copy"), args);
+        return start(instanceName, List.of("one-instance", "copy"), args);
     }
 
     private static boolean isPortFree(int port) {
@@ -64,17 +77,31 @@ public class BoxOffice {
     }
 
     /**
-     * Starts all instances in this JVM. If one fails to start, the others are closed, because their threads would keep
-     * the JVM alive.
+     * Starts all instances in this JVM, and returns the first. They create their beans one after the other, as they share
+     * the logging system and fill one database. Then they link at the same time, so that none misses the other voters.
      */
-    private static void startAll(String... args) throws InterruptedException {
-        List<ConfigurableApplicationContext> started = new ArrayList<>();
+    private static ConfigurableApplicationContext startAll(String... args) {
+        List<CompletableFuture<ConfigurableApplicationContext>> instances = new ArrayList<>();
+        var open = new CompletableFuture<Boolean>();
         try {
             for (String instanceName : INSTANCE_NAMES) {
-                started.add(start(instanceName, List.of(), args));
+                var barrier = new StartBarrier(new CompletableFuture<>(), open);
+                SpringApplication application = application(instanceName, List.of());
+                application.addInitializers(
+                        context -> context.getBeanFactory().registerSingleton("startBarrier", barrier));
+                var instance = new InstanceThreadGroup(instanceName).start(application, args);
+                instances.add(instance);
+                CompletableFuture.anyOf(barrier.reached(), instance).join();
             }
-        } catch (IllegalStateException e) {
-            started.forEach(ConfigurableApplicationContext::close);
+            open.complete(true);
+            instances.forEach(CompletableFuture::join);
+            return instances.get(0).join();
+        } catch (CompletionException e) {
+            // The threads of the other instances would keep the JVM alive
+            open.complete(true);
+            for (var instance : instances) {
+                Object unused = instance.thenAccept(ConfigurableApplicationContext::close);
+            }
             throw e;
         }
     }

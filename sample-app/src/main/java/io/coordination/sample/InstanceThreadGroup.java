@@ -1,8 +1,9 @@
 package io.coordination.sample;
 
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** The threads of one instance. When several instances share a JVM, the group shows which instance wrote a log line. */
 final class InstanceThreadGroup extends ThreadGroup {
@@ -16,14 +17,13 @@ final class InstanceThreadGroup extends ThreadGroup {
         return Thread.currentThread().getThreadGroup() instanceof InstanceThreadGroup group ? group.getName() : "-";
     }
 
-    /** Runs the task on a new thread of this group, and returns its result. */
-    <T> T call(Callable<T> task) throws InterruptedException {
-        var result = new FutureTask<>(task);
-        new Thread(this, result, getName()).start();
-        try {
-            return result.get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("The instance \"" + getName() + "\" did not start.", e.getCause());
-        }
+    /** Starts the application on a new thread of this group. */
+    CompletableFuture<ConfigurableApplicationContext> start(SpringApplication application, String... args) {
+        return CompletableFuture.supplyAsync(
+                        () -> application.run(args), task -> new Thread(this, task, getName()).start())
+                .exceptionally(failure -> {
+                    throw new CompletionException(
+                            "The instance \"" + getName() + "\" did not start.", failure.getCause());
+                });
     }
 }

@@ -106,21 +106,15 @@ public final class BoxOfficeCluster implements ApplicationContextInitializer<Con
                 .filter(environment::containsProperty)
                 .forEach(name -> arguments.add("--" + name + "=" + environment.getProperty(name)));
         for (String nodeId : NODE_IDS.subList(1, NODE_IDS.size())) {
-            instances.put(nodeId, start(nodeId, List.of(environment.getActiveProfiles()), arguments));
+            instances.put(
+                    nodeId,
+                    BoxOffice.start(
+                            nodeId, List.of(environment.getActiveProfiles()), arguments.toArray(String[]::new)));
         }
         instances.forEach((nodeId, instance) -> Awaitility.await(nodeId + " is ready to vote")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> instance.getBeanProvider(PeerLeaseStore.class).stream()
                         .allMatch(store -> store.state() == PeerState.READY)));
-    }
-
-    private static ConfigurableApplicationContext start(String nodeId, List<String> profiles, List<String> arguments) {
-        try {
-            return BoxOffice.start(nodeId, profiles, arguments.toArray(String[]::new));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("The start of " + nodeId + " was interrupted.", e);
-        }
     }
 
     private static Map<String, Object> settings() {
