@@ -75,7 +75,10 @@ final class LocalRun {
         if (tick.attempt() > 1 || tick.cause() == JobTick.Cause.CATCH_UP) {
             return false;
         }
-        boolean mayBeLeftOver = settings.runsLate() && now.time().isBefore(state.staleLockUntil());
+        // During the minimum hold, the lock is busy on purpose
+        boolean mayBeLeftOver = settings.runsLate()
+                && now.time().isBefore(state.staleLockUntil())
+                && !now.time().isBefore(state.heldUntil());
         return tick.cause() == JobTick.Cause.MANUAL
                 || (claim.schedule().startsWith(Claim.CRON) && !settings.waitsForLock() && !mayBeLeftOver);
     }
