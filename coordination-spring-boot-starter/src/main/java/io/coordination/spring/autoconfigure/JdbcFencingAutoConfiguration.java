@@ -28,6 +28,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -48,7 +49,7 @@ import org.springframework.util.function.SingletonSupplier;
     DataSourceScriptDatabaseInitializer.class
 })
 @EnableConfigurationProperties(CoordinationProperties.class)
-@Import({CommonConfiguration.class, DataSources.class})
+@Import({CommonConfiguration.class, DataSources.class, DatabaseInitializationDependencyConfigurer.class})
 public final class JdbcFencingAutoConfiguration {
 
     @Bean
