@@ -122,7 +122,21 @@ final class PropertyReader extends AbstractBindHandler {
         if (property != null && property.getName().equals(name)) {
             check(property, result);
         }
+        if (context.getDepth() > 0 && PropertyValues.isSection(typeOf(target))) {
+            warnOfIgnoredValue(name, context);
+        }
         return super.onSuccess(name, target, context, result);
+    }
+
+    /** Spring Boot ignores the value of a section if any source, such as the defaults v2, has a property under it. */
+    private void warnOfIgnoredValue(ConfigurationPropertyName section, BindContext context) {
+        ConfigurationProperty property = find(section, context);
+        if (property != null && !textOf(property).isBlank()) {
+            log.warn(
+                    "{} is a section, so its value is ignored. Set the properties under it, such as {}.",
+                    section,
+                    PropertyNames.findFirstPropertyUnder(section));
+        }
     }
 
     /** Checks a bound value. Values that versions 0.1 and 0.2 accepted at startup only cause a warning. */
