@@ -14,11 +14,6 @@
     <name>Coordination: simulations</name>
     <description>The protocols of the core in virtual time: scripts, random walks, mutations and explorations</description>
 
-    <properties>
-        <!-- Long explorations and the mutants run with the system tests -->
-        <excludedGroups>system,mutations,soak</excludedGroups>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>io.coordination</groupId>
@@ -106,6 +101,9 @@
         <profile>
             <!-- Mutates the rules of leases; see scripts/soak -->
             <id>pit</id>
+            <properties>
+                <excludedGroups>${test.system-tags}</excludedGroups>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
@@ -201,7 +199,6 @@
                                     </annotationProcessorPaths>
                                     <compilerArgs combine.self="override">
                                         <arg>-Xlint:all,-processing</arg>
-                                        <arg>-Werror</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
@@ -39,6 +40,7 @@ import org.springframework.scheduling.TaskScheduler;
             "io.coordination.stomp"
         },
         importOptions = ArchitectureTests.OnlyStarterMainClasses.class)
+@ArchTag("integration")
 class ArchitectureTests {
 
     static final class OnlyStarterMainClasses implements ImportOption {

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that only the dialects and the code for PostgreSQL's notifications know the names, SQL states and syntax of databases. */
+@Tag("integration")
 class DialectBoundaryTests {
 
     private static final Path SOURCES = Path.of("src/main/java/io/coordination");

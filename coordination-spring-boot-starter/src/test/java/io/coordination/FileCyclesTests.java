@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that dependency cycles exist only between files that share a single responsibility. */
+@Tag("integration")
 class FileCyclesTests {
 
     private static final List<String> ALLOWED_CYCLES = List.of(

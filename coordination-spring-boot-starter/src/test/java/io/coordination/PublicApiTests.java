@@ -20,9 +20,11 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that each public type of the published modules is either listed in docs/reference/api.md or marked as internal. */
+@Tag("integration")
 class PublicApiTests {
 
     private static final List<String> MODULES =

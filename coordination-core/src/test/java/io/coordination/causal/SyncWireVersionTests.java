@@ -32,6 +32,7 @@ class SyncWireVersionTests {
     @Test
     void messagesUseTheVersion1Destination() {
         assertThat(MessageReceiver.DESTINATION.name()).isEqualTo("messages");
+        assertThat(MessageReceiver.HEADERS_SUPPORT.name()).isEqualTo("message-headers");
     }
 
     @Test

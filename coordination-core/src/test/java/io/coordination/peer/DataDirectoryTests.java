@@ -53,7 +53,7 @@ class DataDirectoryTests {
 
     /** On POSIX systems, closing any channel of a file releases the locks that the process has on it. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux lists its file locks in /proc")
     void rejectedOwnerInTheSameJvmLeavesTheDirectoryLocked() throws IOException {
         try (DataDirectory first = open("box-a")) {
             assertThat(first.stored()).isZero();

@@ -18,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.security.Principal;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -33,6 +34,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Tests the manual's example for the {@code Idempotency-Key} header. */
+@Tag("integration")
 class IdempotencyKeyTests {
 
     @Configuration(proxyBeanMethods = false)

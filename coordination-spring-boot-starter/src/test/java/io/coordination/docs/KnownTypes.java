@@ -48,7 +48,7 @@ final class KnownTypes {
 
     private void add(String file) {
         if (file.endsWith(".class")) {
-            String name = file.substring(0, file.lastIndexOf('.')).replace('/', '.');
+            String name = file.substring(0, file.lastIndexOf('.')).replaceAll("[/\\\\]", ".");
             String simpleName = name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
             bySimpleName.computeIfAbsent(simpleName, key -> new ArrayList<>()).add(name);
         }

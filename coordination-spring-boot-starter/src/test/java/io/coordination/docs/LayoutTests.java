@@ -19,7 +19,8 @@ class LayoutTests {
         String text = Files.readString(index);
 
         assertThat(Manual.pagesIn(Manual.DOCS))
-                .filteredOn(page -> !text.contains("](" + Manual.DOCS.relativize(page) + ")"))
+                .filteredOn(page -> !text.contains(
+                        "](" + Manual.DOCS.relativize(page).toString().replace('\\', '/') + ")"))
                 .containsExactly(index);
     }
 

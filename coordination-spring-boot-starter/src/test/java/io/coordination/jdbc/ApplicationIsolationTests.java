@@ -18,12 +18,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
 /** Tests two applications that use the same tables in one database. */
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class ApplicationIsolationTests {
 
     private static final String APPLICATION_COLUMN = ",\n    application varchar(255)";

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -55,6 +56,7 @@ import org.springframework.transaction.TransactionException;
     "MYSQL, true",
     "MYSQL, false"
 })
+@Tag("integration")
 class CallersTransactionTests {
 
     /**

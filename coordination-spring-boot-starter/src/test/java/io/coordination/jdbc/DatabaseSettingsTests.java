@@ -46,6 +46,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Verifies that the starter's statements behave the same under server and driver settings that applications commonly
  * use.
  */
+@Tag("integration")
 class DatabaseSettingsTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

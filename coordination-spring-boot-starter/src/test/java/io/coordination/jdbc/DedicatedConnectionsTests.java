@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -56,21 +57,25 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Timeout(120)
+@Tag("integration")
 class DedicatedConnectionsTests {
 
     private static final LockTable TABLE = new LockTable("dedicated");
     private static final String SET_SEARCH_PATH = "set search_path to hidden";
-    private static final JdbcTemplate ADMIN = new JdbcTemplate(RealDatabase.POSTGRESQL.dataSource());
-    private static final String URL = ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooledDataSource())
-            .getURL()
-            .replaceFirst("\\?.*", "");
+
+    private static JdbcTemplate admin;
+    private static String url;
 
     private final String user = "user_" + UUID.randomUUID().toString().substring(0, 8);
     private final List<AutoCloseable> resourcesToClose = new ArrayList<>();
 
     @BeforeAll
     static void createTable() {
-        ADMIN.execute("create schema hidden");
+        admin = new JdbcTemplate(RealDatabase.POSTGRESQL.dataSource());
+        url = ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooledDataSource())
+                .getURL()
+                .replaceFirst("\\?.*", "");
+        admin.execute("create schema hidden");
         RealDatabase.runScript(
                 RealDatabase.POSTGRESQL.dataSource(),
                 LockTable.SCRIPT,
@@ -79,7 +84,7 @@ class DedicatedConnectionsTests {
 
     @BeforeEach
     void createUser() {
-        ADMIN.execute("create role " + user + " login superuser");
+        admin.execute("create role " + user + " login superuser");
     }
 
     @AfterEach
@@ -106,7 +111,7 @@ class DedicatedConnectionsTests {
                         test -> test.createHikariPool(pool -> {
                             pool.setJdbcUrl(null);
                             pool.setDataSourceClassName(PGSimpleDataSource.class.getName());
-                            pool.addDataSourceProperty("url", URL + "?currentSchema=hidden");
+                            pool.addDataSourceProperty("url", url + "?currentSchema=hidden");
                         })),
                 Named.of(
                         "lazy and transaction-aware proxies",
@@ -154,13 +159,13 @@ class DedicatedConnectionsTests {
         }
         JdbcLeaseStore leaseStore = leaseStore(pool);
 
-        ADMIN.execute("create role " + user + "_new login superuser");
+        admin.execute("create role " + user + "_new login superuser");
         currentUser.set(user + "_new");
         if (mechanism.equals("setter")) {
             pool.getHikariConfigMXBean().setUsername(currentUser.get());
         }
-        ADMIN.execute("alter role " + user + " nologin");
-        ADMIN.queryForList("select pg_terminate_backend(pid, 60000) from pg_stat_activity where usename = ?", user);
+        admin.execute("alter role " + user + " nologin");
+        admin.queryForList("select pg_terminate_backend(pid, 60000) from pg_stat_activity where usename = ?", user);
 
         Awaitility.await().ignoreExceptions().untilAsserted(() -> acquireRenewAndRelease(leaseStore));
         assertThat(output).doesNotContain("cannot open dedicated connections");
@@ -173,9 +178,9 @@ class DedicatedConnectionsTests {
         JdbcLeaseStore leaseStore = leaseStore(pool);
         acquireRenewAndRelease(leaseStore);
 
-        ADMIN.execute("create role " + user + "_new login superuser");
+        admin.execute("create role " + user + "_new login superuser");
         pool.getHikariConfigMXBean().setUsername(user + "_new");
-        ADMIN.execute("grant usage on schema hidden to " + user + "; alter role " + user + " nosuperuser");
+        admin.execute("grant usage on schema hidden to " + user + "; alter role " + user + " nosuperuser");
 
         assertThatThrownBy(() -> acquireRenewAndRelease(leaseStore))
                 .isInstanceOf(SQLTransientConnectionException.class);
@@ -205,7 +210,7 @@ class DedicatedConnectionsTests {
         connections.getConnection().close();
         // From here on, each call needs a new connection
         connections.close();
-        ADMIN.execute("alter role " + user + " nologin");
+        admin.execute("alter role " + user + " nologin");
 
         acquireRenewAndRelease(new JdbcLeaseStore(connections, TABLE, Duration.ofSeconds(30), null));
 
@@ -216,7 +221,7 @@ class DedicatedConnectionsTests {
     void openConnectionStaysInUseWhenAFurtherOneIsRefused(CapturedOutput output) throws Exception {
         DataSource pool = createHikariPool();
         JdbcLeaseStore leaseStore = leaseStore(pool);
-        ADMIN.execute("alter role " + user + " nologin");
+        admin.execute("alter role " + user + " nologin");
 
         try (Connection onlyConnection = pool.getConnection()) {
             onlyConnection.createStatement().close();
@@ -268,7 +273,7 @@ class DedicatedConnectionsTests {
         assertThat(leaseStore.acquire(request)).isInstanceOf(AcquireAnswer.Granted.class);
         assertThat(leaseStore.renew(request)).isInstanceOf(RenewAnswer.Renewed.class);
         leaseStore.release(request.resource(), request.ticket());
-        assertThat(ADMIN.queryForList(
+        assertThat(admin.queryForList(
                         "select owner from hidden.dedicated where lock_key = ?",
                         String.class,
                         request.resource().key()))
@@ -286,7 +291,7 @@ class DedicatedConnectionsTests {
     }
 
     private HikariDataSource configure(HikariDataSource pool) {
-        pool.setJdbcUrl(URL);
+        pool.setJdbcUrl(url);
         pool.setUsername(user);
         pool.setMaximumPoolSize(1);
         resourcesToClose.add(pool);
@@ -307,7 +312,7 @@ class DedicatedConnectionsTests {
 
     private DataSource createTomcatPool() {
         var pool = new org.apache.tomcat.jdbc.pool.DataSource();
-        pool.setUrl(URL);
+        pool.setUrl(url);
         pool.setDriverClassName("org.postgresql.Driver");
         pool.setUsername(user);
         pool.setInitSQL(SET_SEARCH_PATH);
@@ -319,7 +324,7 @@ class DedicatedConnectionsTests {
 
     private DataSource createDbcpPool() {
         BasicDataSource pool = new BasicDataSource();
-        pool.setUrl(URL);
+        pool.setUrl(url);
         pool.addConnectionProperty("user", user);
         pool.setConnectionInitSqls(List.of(SET_SEARCH_PATH));
         pool.setMaxTotal(1);
@@ -329,7 +334,7 @@ class DedicatedConnectionsTests {
 
     private DataSource createC3p0Pool() {
         ComboPooledDataSource pool = new ComboPooledDataSource();
-        pool.setJdbcUrl(URL + "?currentSchema=hidden");
+        pool.setJdbcUrl(url + "?currentSchema=hidden");
         pool.setUser(user);
         pool.setMinPoolSize(1);
         pool.setInitialPoolSize(1);
@@ -340,7 +345,7 @@ class DedicatedConnectionsTests {
 
     private DataSource createDruidPool() {
         DruidDataSource pool = new DruidDataSource();
-        pool.setUrl(URL);
+        pool.setUrl(url);
         pool.setUsername(user);
         pool.setConnectionInitSqls(List.of(SET_SEARCH_PATH));
         pool.setMaxActive(1);

@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Tests for messages that are written in the caller's transaction, and sent after the commit.
  */
 @Timeout(120)
+@Tag("integration")
 class DurableMessagesTests {
 
     private static final String TOPIC = "sales";

@@ -36,6 +36,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  */
 @Timeout(120)
 @Tag("servers")
+@Tag("integration")
 class EncryptedWakeUpsTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

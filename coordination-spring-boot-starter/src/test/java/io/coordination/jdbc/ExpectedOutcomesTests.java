@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.sql.Sql;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -13,6 +14,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Outcomes that the starter expects must not raise SQL errors, which servers and drivers log. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class ExpectedOutcomesTests {
 
     @ParameterizedTest

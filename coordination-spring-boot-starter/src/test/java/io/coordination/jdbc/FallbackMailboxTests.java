@@ -34,6 +34,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  * it accepts LISTEN but receives no notifications.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class FallbackMailboxTests {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -26,6 +27,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 @Timeout(120)
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class InboxCleanupTests {
 
     private static final Set<RealDatabase> INITIALIZED_DATABASES = EnumSet.noneOf(RealDatabase.class);

@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -47,6 +48,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Timeout(120)
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class JdbcDurableStoreContractTests {
 
     private static final String TOPIC = "sales";

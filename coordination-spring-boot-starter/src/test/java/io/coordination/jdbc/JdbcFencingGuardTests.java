@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Phaser;
 import java.util.stream.LongStream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -27,6 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class JdbcFencingGuardTests {
 
     private final JdbcFencingGuard guard;

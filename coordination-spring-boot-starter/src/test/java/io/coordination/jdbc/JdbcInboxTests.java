@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,6 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Timeout(120)
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class JdbcInboxTests extends InboxContract {
 
     private static final String SUBSCRIBER = "board";

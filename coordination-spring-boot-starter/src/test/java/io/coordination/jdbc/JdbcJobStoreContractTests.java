@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class JdbcJobStoreContractTests extends JobStoreContract {
 
     private static final List<String> JOB_NAMES = List.of("invoices");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @Timeout(120)
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class JdbcJournalContractTests {
 
     private final JdbcJournalTables tables;

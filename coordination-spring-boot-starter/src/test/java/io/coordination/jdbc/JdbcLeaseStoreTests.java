@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -32,6 +33,7 @@ import org.springframework.transaction.TransactionStatus;
 /** Tests for {@link JdbcLeaseStore} that use the real clock of each database. */
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class JdbcLeaseStoreTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");

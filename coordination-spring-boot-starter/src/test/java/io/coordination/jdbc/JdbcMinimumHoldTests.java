@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class JdbcMinimumHoldTests extends MinimumHoldCases {
 
     private static final long START_MICROS = 1_700_000_000_000_000L;

@@ -5,10 +5,12 @@ import io.coordination.test.SharedStateStoreContract;
 import java.util.EnumMap;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class JdbcStateStoreContractTests extends SharedStateStoreContract {
 
     private static final Map<RealDatabase, SharedStateStore> STORES = new EnumMap<>(RealDatabase.class);

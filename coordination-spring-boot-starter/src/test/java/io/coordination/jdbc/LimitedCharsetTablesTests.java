@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -27,6 +28,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 @ParameterizedClass
 @StoreSource({"MARIADB", "MYSQL"})
+@Tag("integration")
 class LimitedCharsetTablesTests {
 
     private static final List<Resource> CITIES = List.of(Resource.of("city", "Łódź"), Resource.of("city", "Ąódź"));

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 
 @ParameterizedClass
 @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
+@Tag("integration")
 class MailboxContractTests extends MailboxContract {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

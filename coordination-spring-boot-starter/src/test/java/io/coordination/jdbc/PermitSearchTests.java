@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS", "JEDIS", "REDIS_CLUSTER", "JEDIS_CLUSTER"})
 @Timeout(120)
+@Tag("integration")
 class PermitSearchTests {
 
     private static final int LIMIT = LockOptions.MAXIMUM_PERMITS;

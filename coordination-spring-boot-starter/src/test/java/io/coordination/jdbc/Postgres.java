@@ -1,22 +1,25 @@
 package io.coordination.jdbc;
 
+import io.coordination.process.PlatformServer;
 import io.coordination.process.ServerProgram;
 import io.coordination.stomp.FreePort;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * A real PostgreSQL server, which starts once and stops with the JVM. The server is embedded, unless the run
+ * A real PostgreSQL server, which starts once and stops with the JVM. It is the {@link PlatformServer}, unless the run
  * {@linkplain ServerProgram#isEnabled uses the servers installed on this machine}.
  */
 public final class Postgres {
 
     private static final String URL = "jdbc:postgresql://localhost:%d/%s?user=postgres";
+
+    private static final PlatformServer<Integer> SERVER =
+            new PlatformServer<>("PostgreSQL", Postgres::startEmbedded, "postgres", Postgres::startInstalled);
 
     private static int port;
     private static int databaseCount;
@@ -26,7 +29,7 @@ public final class Postgres {
     /** Returns a new, empty database. Roles and server settings are shared with all other databases. */
     public static synchronized PGSimpleDataSource start() {
         if (port == 0) {
-            port = ServerProgram.isEnabled() ? startInstalled() : startEmbedded();
+            port = ServerProgram.isEnabled() ? startInstalled(ServerProgram.POSTGRESQL.find()) : SERVER.get();
         }
         String name = "test" + ++databaseCount;
         new JdbcTemplate(database("postgres")).execute("create database " + name);
@@ -45,20 +48,15 @@ public final class Postgres {
         return database;
     }
 
-    private static int startEmbedded() {
-        try {
-            // With the default of 10 s, the start fails on a busy machine
-            return EmbeddedPostgres.builder()
-                    .setPGStartupWait(Duration.ofMinutes(2))
-                    .start()
-                    .getPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static int startEmbedded() throws IOException {
+        // With the default of 10 s, the start fails on a busy machine
+        return EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofMinutes(2))
+                .start()
+                .getPort();
     }
 
-    private static int startInstalled() {
-        Path postgres = ServerProgram.POSTGRESQL.find();
+    private static int startInstalled(Path postgres) {
         DatabaseProcess process = new DatabaseProcess("postgresql");
         process.initialize(
                 postgres.resolveSibling("initdb"),

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 @Tag("servers")
+@Tag("integration")
 class PostgresWakeUpsTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

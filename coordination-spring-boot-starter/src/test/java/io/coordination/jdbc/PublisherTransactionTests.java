@@ -39,6 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -56,6 +57,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Timeout(120)
 @ParameterizedClass
 @StoreSource
+@Tag("integration")
 class PublisherTransactionTests {
 
     private static final String TOPIC = "sales";

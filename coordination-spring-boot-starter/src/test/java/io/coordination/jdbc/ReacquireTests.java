@@ -16,8 +16,10 @@ import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
+@Tag("integration")
 class ReacquireTests {
     private static final ProcessId SELF = new ProcessId("a", 1);
     private final Resource seat = Resource.of("seat", UUID.randomUUID().toString());

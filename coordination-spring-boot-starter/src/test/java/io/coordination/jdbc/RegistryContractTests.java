@@ -6,10 +6,12 @@ import io.coordination.redis.RealRedis;
 import io.coordination.redis.RedisRegistry;
 import io.coordination.test.RegistryContract;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 
 @ParameterizedClass
 @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
+@Tag("integration")
 class RegistryContractTests extends RegistryContract {
 
     private static final LockTable TABLE = new LockTable("registry_contract");

@@ -45,9 +45,14 @@ class ReleasedTablesTests {
         Map<String, Column> released;
         try (FileSystem jar = FileSystems.newFileSystem(
                 Path.of("../tests/compatibility/released", release, "coordination-spring-boot-starter.jar"))) {
-            released = columns(jar.getPath(SCRIPTS_FOLDER), List.of());
+            released = columns(Stream.concat(
+                    readScripts(jar.getPath(SCRIPTS_FOLDER)),
+                    // Only these contain the columns that a release has added to an earlier table
+                    readScripts(jar.getPath(SCRIPTS_FOLDER, "releases/h2"))));
         }
-        Map<String, Column> current = columns(Path.of("src/main/resources", SCRIPTS_FOLDER), TableChange.ALL);
+        Map<String, Column> current = columns(Stream.concat(
+                readScripts(Path.of("src/main/resources", SCRIPTS_FOLDER)),
+                TableChange.ALL.stream().map(change -> change.statement(change.table()))));
 
         List<String> problems = new ArrayList<>();
         released.forEach((name, releasedColumn) -> {
@@ -55,7 +60,7 @@ class ReleasedTablesTests {
             if (currentColumn == null) {
                 problems.add("The column `" + name + "` of " + release
                         + " has been removed, but stored data and running instances need it."
-                        + " Keep it in the script.");
+                        + " Keep it in its script, or in TableChange.ALL.");
             } else if (!currentColumn.type().equals(releasedColumn.type())
                     || currentColumn.length() < releasedColumn.length()) {
                 problems.add("The column `" + name + "` is " + currentColumn + " and no longer " + releasedColumn
@@ -77,19 +82,25 @@ class ReleasedTablesTests {
         assertThat(problems).withFailMessage(() -> String.join("\n", problems)).isEmpty();
     }
 
+    private static Stream<String> readScripts(Path folder) throws IOException {
+        List<String> scripts = new ArrayList<>();
+        try (Stream<Path> files = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
+            for (Path script : files.filter(file -> file.toString().endsWith(".sql"))
+                    .sorted()
+                    .toList()) {
+                scripts.add(Files.readString(script));
+            }
+        }
+        return scripts.stream();
+    }
+
     /** Returns the columns, keyed by {@code table.column}. */
-    private static Map<String, Column> columns(Path folder, List<TableChange> changes)
-            throws IOException, SQLException {
+    private static Map<String, Column> columns(Stream<String> scripts) throws SQLException {
         Map<String, Column> columns = new TreeMap<>();
         try (Connection h2 = DriverManager.getConnection("jdbc:h2:mem:");
-                Statement statement = h2.createStatement();
-                Stream<Path> scripts = Files.list(folder)) {
-            for (Path script :
-                    scripts.filter(file -> file.toString().endsWith(".sql")).toList()) {
-                statement.execute(Files.readString(script));
-            }
-            for (TableChange change : changes) {
-                statement.execute(change.statement(change.table()));
+                Statement statement = h2.createStatement()) {
+            for (String script : scripts.toList()) {
+                statement.execute(script);
             }
             try (ResultSet rows = statement.executeQuery(
                     "select lower(table_name || '.' || column_name), data_type, character_maximum_length,"

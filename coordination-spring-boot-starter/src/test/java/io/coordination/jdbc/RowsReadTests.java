@@ -44,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -60,6 +61,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * which hold only messages in transit.
  */
 @Timeout(120)
+@Tag("integration")
 class RowsReadTests {
 
     private static final int TEN_THOUSANDS = 2;

@@ -29,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Tests with transactions started by the JPA and JTA transaction managers. */
 @ParameterizedClass
 @EnumSource
+@Tag("integration")
 class TransactionManagersTests {
 
     /** The transaction managers under test. */

@@ -18,8 +18,10 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
+@Tag("integration")
 class UnansweredSearchTests {
 
     private static final Resource EXPORTS = Resource.named("exports");

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -37,6 +38,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
     "MYSQL, rewriteBatchedStatements=true&useServerPrepStmts=true",
     "POSTGRESQL, reWriteBatchedInserts=true"
 })
+@Tag("integration")
 class UpdateCountsTests {
 
     private final String name = UUID.randomUUID().toString();

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
  * that they share their applications, which are closed at the end.
  */
 @Tag("servers")
+@Tag("integration")
 class DurableOperationsTests {
 
     @AfterAll

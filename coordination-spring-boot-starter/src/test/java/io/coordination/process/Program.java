@@ -3,6 +3,8 @@ package io.coordination.process;
 import static org.assertj.core.api.Assertions.fail;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,12 +25,26 @@ public final class Program {
      *     that overrides the path
      */
     public static Path find(String installHint, String... names) {
-        return findCandidates(names)
-                .filter(Files::isExecutable)
-                .findFirst()
+        return search(names)
                 .orElseGet(() -> fail("None of " + String.join(", ", names) + " was found on the PATH. " + installHint
                         + ", or set its path with -D" + names[0] + "=... or the environment variable "
                         + toEnvironmentVariable(names[0]) + "."));
+    }
+
+    static Optional<Path> search(String... names) {
+        return findCandidates(names)
+                .flatMap(file -> Stream.of(file, Path.of(file + ".exe")))
+                .filter(Files::isExecutable)
+                .map(Path::toAbsolutePath)
+                .findFirst();
+    }
+
+    /** Returns the output of the program for {@code --version}, including its errors. */
+    public static String version(Path program) throws IOException {
+        Process process = new ProcessBuilder(program.toString(), "--version")
+                .redirectErrorStream(true)
+                .start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     private static String toEnvironmentVariable(String name) {

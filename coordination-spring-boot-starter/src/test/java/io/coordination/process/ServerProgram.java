@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** The servers that must be installed for the system tests, each in the version that the manual specifies. */
@@ -32,10 +31,7 @@ public enum ServerProgram {
     public Path find() {
         Path file = Program.find("Install " + product, program);
         try {
-            Process process = new ProcessBuilder(file.toString(), "--version")
-                    .redirectErrorStream(true)
-                    .start();
-            assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+            assertThat(Program.version(file))
                     .as("%s must be %s. Set a different path with -D%s=...", file, product, program)
                     .contains(version);
             return file.toRealPath();

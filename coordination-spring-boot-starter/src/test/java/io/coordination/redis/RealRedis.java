@@ -1,5 +1,7 @@
 package io.coordination.redis;
 
+import io.coordination.process.PlatformServer;
+import io.coordination.process.Program;
 import io.coordination.process.ServerProgram;
 import io.coordination.stomp.FreePort;
 import java.io.IOException;
@@ -8,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import redis.embedded.RedisServer;
+import redis.embedded.core.ExecutableProvider;
 import redis.embedded.core.RedisServerBuilder;
 
 /**
@@ -15,6 +18,9 @@ import redis.embedded.core.RedisServerBuilder;
  * {@linkplain ServerProgram#isEnabled are in use}.
  */
 public final class RealRedis {
+
+    private static final PlatformServer<Path> PROGRAM =
+            new PlatformServer<>("Redis", RealRedis::unpackProgram, "redis-server", program -> program);
 
     private static LettuceConnectionFactory connections;
 
@@ -53,17 +59,26 @@ public final class RealRedis {
 
     /** Returns a builder for an additional server, which the caller must start and stop. */
     static RedisServerBuilder serverBuilder(int port) throws IOException {
-        RedisServerBuilder builder = RedisServer.newRedisServer().port(port);
-        if (!ServerProgram.isEnabled()) {
-            return builder;
-        }
+        Path program = ServerProgram.isEnabled() ? ServerProgram.VALKEY.find() : PROGRAM.get();
         // By default, the server would save its keys next to the executable, and the next server would load them
-        Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "valkey");
-        return builder.executableProvider(() -> ServerProgram.VALKEY.find().toFile())
-                .setting("dir \"" + folder + "\"")
+        Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "redis");
+        return RedisServer.newRedisServer()
+                .port(port)
+                .executableProvider(program::toFile)
+                .setting("dir \"" + folder.toString().replace('\\', '/') + "\"")
                 .setting("save \"\"")
                 // By default, the server waits five seconds for further replicas before it serves the first
                 .setting("repl-diskless-sync-delay 0");
+    }
+
+    private static Path unpackProgram() throws IOException {
+        Path program = ExecutableProvider.newJarResourceProvider().get().toPath();
+        // The build for Windows is Redis 5, and the others need libraries that a machine may lack
+        String version = Program.version(program);
+        if (!version.contains("v=6.2.")) {
+            throw new IOException("it must be Redis 6.2, but prints: " + version);
+        }
+        return program;
     }
 
     private static void stop(RedisServer server) {

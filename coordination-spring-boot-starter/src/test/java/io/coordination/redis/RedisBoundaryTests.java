@@ -31,6 +31,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Tests what locks do to a Redis that is sharded, small, or shared with the application. */
 @Tag("servers")
+@Tag("integration")
 class RedisBoundaryTests {
 
     private final String prefix = "boundary:" + UUID.randomUUID();

@@ -33,6 +33,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests for Redis setups other than a single dedicated server. */
 @Tag("servers")
+@Tag("integration")
 class RedisDeploymentTests {
 
     private final RedisStateStore states = new RedisStateStore(RealRedis.connections(), "set-ups");

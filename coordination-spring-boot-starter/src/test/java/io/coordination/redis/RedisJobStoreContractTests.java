@@ -26,6 +26,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 @ParameterizedClass
 @EnumSource(RedisJobStoreContractTests.Client.class)
 @Tag("servers")
+@Tag("integration")
 class RedisJobStoreContractTests extends JobStoreContract {
 
     enum Client {

@@ -40,6 +40,7 @@ import redis.embedded.RedisServer;
 
 /** Tests with a Redis server that is flushed, restarted, or has too few replicas. */
 @Tag("servers")
+@Tag("integration")
 class RedisLeaseStoreTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");

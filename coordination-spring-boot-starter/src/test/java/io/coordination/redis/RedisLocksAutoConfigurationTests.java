@@ -39,6 +39,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
+@Tag("integration")
 class RedisLocksAutoConfigurationTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 @Tag("servers")
+@Tag("integration")
 class RedisMinimumHoldTests extends MinimumHoldCases {
 
     private final String prefix = "test:" + UUID.randomUUID();

@@ -5,6 +5,7 @@ import io.coordination.test.StoreUnderTest;
 import org.junit.jupiter.api.Tag;
 
 @Tag("servers")
+@Tag("integration")
 class RedisPermitContractTests extends PermitContract {
 
     @Override

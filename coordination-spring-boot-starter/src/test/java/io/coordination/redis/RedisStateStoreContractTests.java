@@ -7,7 +7,7 @@ import io.coordination.state.StoredState;
 import io.coordination.test.SharedStateStoreContract;
 import java.time.Duration;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -20,9 +20,10 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
 @Tag("servers")
+@Tag("integration")
 class RedisStateStoreContractTests extends SharedStateStoreContract {
 
-    private static final JedisConnectionFactory JEDIS = new JedisConnectionFactory(
+    private final JedisConnectionFactory jedis = new JedisConnectionFactory(
             new RedisStandaloneConfiguration(
                     "localhost", RealRedis.connections().getPort()),
             // The default Jedis timeout is only two seconds
@@ -40,8 +41,8 @@ class RedisStateStoreContractTests extends SharedStateStoreContract {
 
     @Override
     protected SharedStateStore store() {
-        JEDIS.start();
-        return new RedisStateStore(isJedis ? JEDIS : RealRedis.connections(), "states");
+        jedis.start();
+        return new RedisStateStore(isJedis ? jedis : RealRedis.connections(), "states");
     }
 
     @Test
@@ -65,8 +66,8 @@ class RedisStateStoreContractTests extends SharedStateStoreContract {
         return new StoredState("state " + version, version, 0, "pay", "stamp " + version, "definition", null);
     }
 
-    @AfterAll
-    static void stop() {
-        JEDIS.stop();
+    @AfterEach
+    void stopJedis() {
+        jedis.stop();
     }
 }

@@ -34,6 +34,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
  * must refuse and count it, log no stack traces, and keep serving other clients.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class BadInputTests {
 
     private final TestHub hub = TestHub.acceptingAll();

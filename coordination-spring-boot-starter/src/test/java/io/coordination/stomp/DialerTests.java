@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests a real dialer (the client side of a link) against a real hub (the server side), and against servers that are
  * not hubs.
  */
+@Tag("integration")
 class DialerTests {
 
     private final StompTransport dialer =

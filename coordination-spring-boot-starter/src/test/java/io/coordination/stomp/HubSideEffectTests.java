@@ -26,6 +26,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Verifies that a {@link Hub}, the WebSocket server for links, has no lasting side effects on its process. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class HubSideEffectTests {
 
     private static Set<String> listTempDirectories() throws IOException {

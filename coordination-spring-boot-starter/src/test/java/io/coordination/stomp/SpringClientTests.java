@@ -11,6 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.messaging.converter.SimpleMessageConverter;
 import org.springframework.messaging.simp.stomp.ConnectionLostException;
@@ -27,6 +28,7 @@ import org.springframework.web.socket.messaging.WebSocketStompClient;
  * Tests the {@link Hub}, the WebSocket server for links, with Spring's standard STOMP client, which is unaware of the
  * link protocol.
  */
+@Tag("integration")
 class SpringClientTests {
 
     private record ReceivedFrame(StompHeaders headers, String body) {}

@@ -16,8 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the channel contract over real WebSockets, with a separate server for each instance. */
+@Tag("integration")
 class StompChannelTests extends ChannelContract {
 
     @Override

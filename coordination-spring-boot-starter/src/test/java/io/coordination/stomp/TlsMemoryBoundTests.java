@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ssl.SslBundle;
 
 /** Like {@link MemoryBoundTests}, but for a server with an SSL bundle and clients without a certificate. */
+@Tag("integration")
 class TlsMemoryBoundTests {
 
     /**

@@ -13,11 +13,13 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the opening and closing handshakes of RFC 6455 at both ends. Each row replaces one part of a valid message. */
+@Tag("integration")
 class UpgradeTests {
 
     private final TestHub hub = TestHub.acceptingAll();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -35,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
             "management.endpoints.web.exposure.include=coordination,health,metrics,lockrelease",
             "management.endpoint.health.show-details=always"
         })
+@Tag("integration")
 class ActuatorOverHttpTests {
 
     private static final LockOptions DEFAULT_OPTIONS = LockOptions.defaults();
@@ -57,20 +59,8 @@ class ActuatorOverHttpTests {
             JsonNode report = get("/actuator/coordination?name=held");
 
             assertThat(report.propertyNames())
-                    .containsExactly(
-                            "node",
-                            "scope",
-                            "store",
-                            "totals",
-                            "held",
-                            "waiting",
-                            "history",
-                            "operations",
-                            "messages",
-                            "elections",
-                            "states",
-                            "connections",
-                            "defaults");
+                    .containsExactly("node", "scope", "store", "totals", "held", "waiting", "history", "defaults");
+
             assertThat(report.path("node").asString()).isEqualTo("box-a");
             assertThat(report.path("scope").asString()).isEqualTo("this JVM");
             assertThat(report.path("store").asString()).isEqualTo("local");
@@ -174,16 +164,7 @@ class ActuatorOverHttpTests {
             assertThat(component.path("status").asString()).isEqualTo("UP");
             JsonNode details = component.path("details");
             assertThat(details.propertyNames())
-                    .containsExactlyInAnyOrder(
-                            "node",
-                            "scope",
-                            "store",
-                            "held",
-                            "waiting",
-                            "atRisk",
-                            "abandonedOperations",
-                            "failedRollbacks",
-                            "messages");
+                    .containsExactlyInAnyOrder("node", "scope", "store", "held", "waiting", "atRisk");
             assertThat(details.path("scope").asString()).isEqualTo("this JVM");
             assertThat(details.path("held").asInt()).isEqualTo(1);
             assertThat(details.path("atRisk").asInt()).isZero();

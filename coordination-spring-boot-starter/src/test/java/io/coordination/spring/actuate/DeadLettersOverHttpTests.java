@@ -10,6 +10,7 @@ import io.coordination.causal.MessageId;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.actuate.audit.AuditEvent;
@@ -30,6 +31,7 @@ import tools.jackson.databind.JsonNode;
             "management.endpoint.deadletters.access=unrestricted",
             "management.endpoints.web.exposure.include=deadletters"
         })
+@Tag("integration")
 class DeadLettersOverHttpTests {
 
     @LocalServerPort

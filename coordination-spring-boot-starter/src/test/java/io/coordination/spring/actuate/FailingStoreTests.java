@@ -37,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
             "spring.datasource.url=jdbc:h2:mem:failing-store",
             "coordination.store=jdbc",
             "coordination.operations.cancel-grace=0",
+            "coordination.operations.concurrency=1",
             "coordination.page.hide-data=true",
             "spring.lifecycle.timeout-per-shutdown-phase=100ms",
             "management.endpoints.web.exposure.include=coordinationpage,health"

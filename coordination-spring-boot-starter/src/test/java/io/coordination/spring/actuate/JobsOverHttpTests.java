@@ -201,8 +201,11 @@ class JobsOverHttpTests {
     @Test
     void missingTableIsReported() throws Exception {
         start("old", List.of(), "--spring.main.web-application-type=none");
-        ConfigurableApplicationContext web =
-                start("web", List.of(Invoices.class), "--coordination.jdbc.initialize-schema=never");
+        ConfigurableApplicationContext web = start(
+                "web",
+                List.of(Invoices.class),
+                "--coordination.jdbc.initialize-schema=never",
+                "--coordination.jdbc.require-tables=false");
 
         awaitPage(
                 web,

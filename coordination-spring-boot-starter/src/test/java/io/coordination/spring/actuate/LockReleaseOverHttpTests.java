@@ -13,6 +13,7 @@ import io.coordination.lock.StaleTokenException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.actuate.audit.AuditEvent;
@@ -34,6 +35,7 @@ import tools.jackson.databind.JsonNode;
             "management.endpoint.lockrelease.access=unrestricted",
             "management.endpoints.web.exposure.include=lockrelease"
         })
+@Tag("integration")
 class LockReleaseOverHttpTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
@@ -66,6 +68,7 @@ class LockReleaseOverHttpTests {
                 .contains("keeps running", "rejected only where its fencing token is checked");
         assertThat(hung.state()).isEqualTo(LeaseState.LOST);
         assertThatThrownBy(() -> write(hung)).isInstanceOf(StaleTokenException.class);
+        hung.close();
         try (Lease next = locks.acquire(SEAT, LockOptions.defaults().withWaitAtMost(Duration.ZERO))) {
             write(next);
         }

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -42,6 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
             "management.endpoints.web.exposure.include=coordination,health",
             "management.endpoint.health.show-details=always"
         })
+@Tag("integration")
 class MessagesOverHttpTests {
 
     private static final ProcessId SELF = new ProcessId("box-a", 17);

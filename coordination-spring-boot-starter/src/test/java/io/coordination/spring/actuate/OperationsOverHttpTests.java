@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -32,10 +33,12 @@ import tools.jackson.databind.json.JsonMapper;
         properties = {
             "coordination.store=local",
             "coordination.operations.cancel-grace=0",
+            "coordination.operations.concurrency=1",
             "management.endpoints.web.exposure.include=coordination,health,metrics",
             "management.metrics.observations.include-active-long-task-timer=true",
             "management.endpoint.health.show-details=always"
         })
+@Tag("integration")
 class OperationsOverHttpTests {
 
     private final HttpClient http = HttpClient.newHttpClient();

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -47,6 +48,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.messaging.MessageChannel;
 
 @SuppressWarnings("LockNotBeforeTry") // Locks are left to expire on purpose
+@Tag("integration")
 class SpringIntegrationTests {
     @RegisterExtension
     final StoreBackedInstances instances = new StoreBackedInstances();

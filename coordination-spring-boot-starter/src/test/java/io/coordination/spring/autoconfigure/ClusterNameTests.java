@@ -2,8 +2,10 @@ package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.discovery.Registry;
 import io.coordination.redis.RealRedis;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +20,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class ClusterNameTests {
     private static final String WARNING = "joins the cluster \"default\"";
 
@@ -33,8 +36,9 @@ class ClusterNameTests {
                     RedisLocksAutoConfiguration.class,
                     DataSourceAutoConfiguration.class));
 
+    /** Starts the application, and creates its registry as the first use of links would. */
     private void start(String... properties) {
-        contextRunner.withPropertyValues(properties).run(app -> assertThat(app).hasNotFailed());
+        contextRunner.withPropertyValues(properties).run(app -> app.getBeansOfType(Registry.class));
     }
 
     @Test

@@ -14,10 +14,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Instances that are deployed together initialize an empty database concurrently. */
+@Tag("integration")
 class ConcurrentStartupTests {
 
     private static final int INSTANCES = 12;

@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -22,11 +23,19 @@ final class ConfiguredApplications {
     private ConfiguredApplications() {}
 
     /**
-     * Creates a context runner with the given configuration.
+     * Creates a context runner with the given configuration, above the defaults v2 and a local store.
      *
      * @param variables the environment variables, each in the form {@code NAME=value}
      */
     static ApplicationContextRunner application(String yaml, String... variables) {
+        Map<String, Object> base = Map.of("coordination.defaults", "v2", "coordination.store", "local");
+        return configuredOnlyBy(yaml, variables)
+                .withInitializer(context ->
+                        context.getEnvironment().getPropertySources().addLast(new MapPropertySource("base", base)));
+    }
+
+    /** Creates a context runner that has no other properties, and so has the defaults v1 unless these select v2. */
+    static ApplicationContextRunner configuredOnlyBy(String yaml, String... variables) {
         Map<String, Object> environment = new LinkedHashMap<>();
         for (String variable : variables) {
             String[] parts = variable.split("=", 2);
@@ -38,6 +47,7 @@ final class ConfiguredApplications {
                         CoordinationAutoConfiguration.class, AnnotatedMethodsAutoConfiguration.class))
                 .withInitializer(context -> {
                     MutablePropertySources sources = context.getEnvironment().getPropertySources();
+                    sources.remove(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
                     sources.replace(name, new SystemEnvironmentPropertySource(name, environment));
                     try {
                         new YamlPropertySourceLoader()

@@ -36,6 +36,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringApplication;
@@ -57,19 +58,21 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class CoordinationAutoConfigurationTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
 
-    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+    private final ApplicationContextRunner withoutStore = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
                     TaskExecutionAutoConfiguration.class,
                     TaskSchedulingAutoConfiguration.class));
+    private final ApplicationContextRunner contextRunner = withoutStore.withPropertyValues("coordination.store=local");
 
     @Test
     void locksWorkWithoutConfiguration() {
-        contextRunner.run(context -> {
+        withoutStore.withPropertyValues("coordination.defaults=v1").run(context -> {
             DistributedLockManager locks = context.getBean(DistributedLockManager.class);
             try (Lease lease = locks.acquire(SEAT)) {
                 assertThat(lease.token().value()).isPositive();
@@ -131,6 +134,7 @@ class CoordinationAutoConfigurationTests {
                     LockOptions globalOptions = locks.optionsFor(Resource.named("other"));
                     assertThat(globalOptions)
                             .isEqualTo(LockOptions.defaults()
+                                    .withFenced(true)
                                     .withLease(Duration.ofSeconds(45))
                                     .withMaximumHold(Duration.ofMinutes(1)));
                     assertThat(locks.optionsFor(SEAT))
@@ -153,7 +157,8 @@ class CoordinationAutoConfigurationTests {
                         "coordination.locks.names.seat.maximum-hold=5s",
                         "coordination.locks.names.seat.on-lost=interrupt",
                         "coordination.locks.names.seat.renew=false",
-                        "coordination.locks.names.seat.minimum-hold=2s")
+                        "coordination.locks.names.seat.minimum-hold=2s",
+                        "coordination.locks.names.seat.fenced=false")
                 .run(context -> assertThat(
                                 context.getBean(DistributedLockManager.class).optionsFor(SEAT))
                         .isEqualTo(new LockOptions(
@@ -205,7 +210,7 @@ class CoordinationAutoConfigurationTests {
                 .run(context -> {
                     DistributedLockManager locks = context.getBean(DistributedLockManager.class);
                     assertThat(locks.optionsFor(SEAT))
-                            .isEqualTo(LockOptions.defaults().withLease(Duration.ofSeconds(7)));
+                            .isEqualTo(LockOptions.defaults().withFenced(true).withLease(Duration.ofSeconds(7)));
                     Lease held = locks.acquire(SEAT);
                     assertThatThrownBy(() -> locks.acquire(Resource.named("other")))
                             .isInstanceOfSatisfying(
@@ -241,7 +246,7 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void customStoreIsUsed() {
-        contextRunner.withUserConfiguration(CustomStoreConfiguration.class).run(context -> {
+        withoutStore.withUserConfiguration(CustomStoreConfiguration.class).run(context -> {
             RecordingStore store = context.getBean(RecordingStore.class);
             context.getBean(DistributedLockManager.class).acquire(SEAT).close();
             assertThat(store.requested).containsExactly(SEAT);
@@ -270,7 +275,7 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void twoStoresFailWithAnExplanation() {
-        contextRunner.withUserConfiguration(TwoStores.class).run(context -> {
+        withoutStore.withUserConfiguration(TwoStores.class).run(context -> {
             assertThat(context).hasFailed();
             assertThat(new CoordinationFailureAnalyzer().analyze(context.getStartupFailure()))
                     .satisfies(analysis -> {
@@ -293,7 +298,7 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void primaryStoreIsUsed() {
-        contextRunner.withUserConfiguration(OnePrimaryOfTwoStores.class).run(context -> {
+        withoutStore.withUserConfiguration(OnePrimaryOfTwoStores.class).run(context -> {
             context.getBean(DistributedLockManager.class).acquire(SEAT).close();
             assertThat(context.getBean("one", RecordingStore.class).requested).isEmpty();
             assertThat(context.getBean("two", RecordingStore.class).requested).containsExactly(SEAT);
@@ -301,16 +306,18 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void defaultStoreWarnsOnceAboutSingleJvmScope(CapturedOutput output) {
-        contextRunner.run(context -> assertThat(output.toString().lines().filter(line -> line.contains("WARN")))
-                .singleElement()
-                .asString()
-                .contains("limited to this JVM", "coordination.store=local"));
+    void defaultStoreOfV1WarnsOnceAboutSingleJvmScope(CapturedOutput output) {
+        withoutStore
+                .withPropertyValues("coordination.defaults=v1")
+                .run(context -> assertThat(output.toString().lines().filter(line -> line.contains("WARN")))
+                        .singleElement()
+                        .asString()
+                        .contains("limited to this JVM", "coordination.store=local"));
     }
 
     @Test
     void explicitLocalStoreLogsNoWarning(CapturedOutput output) {
-        contextRunner
+        withoutStore
                 .withPropertyValues("coordination.store=local")
                 .run(context -> assertThat(context).hasNotFailed());
         assertThat(output).doesNotContain("limited to this JVM");
@@ -318,7 +325,7 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void customStoreLogsNoWarning(CapturedOutput output) {
-        contextRunner
+        withoutStore
                 .withUserConfiguration(CustomStoreConfiguration.class)
                 .run(context -> assertThat(context).hasNotFailed());
         assertThat(output).doesNotContain("limited to this JVM");

@@ -23,6 +23,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -37,6 +38,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("integration")
 class CoordinationMessagesAutoConfigurationTests {
 
     private final FakeSynchronizer synchronizer = new FakeSynchronizer();
@@ -79,7 +81,7 @@ class CoordinationMessagesAutoConfigurationTests {
     @ExtendWith(OutputCaptureExtension.class)
     void likelyMisconfigurationsAreLoggedOnce(CapturedOutput output) {
         contextRunner
-                .withPropertyValues("coordination.store=jdbc")
+                .withPropertyValues("coordination.store=jdbc", "coordination.strict-types=false")
                 .withBean(LeaseStore.class, () -> new LocalLeaseStore(new SystemTimeSource()))
                 .withBean(
                         "placed",
@@ -116,7 +118,9 @@ class CoordinationMessagesAutoConfigurationTests {
                                     .withAttempts(9)
                                     .withBackoff(Duration.ofSeconds(2), Duration.ofSeconds(10)));
                     assertThat(synchronizer.subscriber("bean").options())
-                            .isEqualTo(SubscriberOptions.defaults().withTimeout(Duration.ofSeconds(7)));
+                            .isEqualTo(SubscriberOptions.defaults()
+                                    .withAttempts(25)
+                                    .withTimeout(Duration.ofSeconds(7)));
                 });
     }
 

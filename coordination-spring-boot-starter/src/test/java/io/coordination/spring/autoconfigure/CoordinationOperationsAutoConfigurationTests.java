@@ -36,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -54,6 +55,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 
 @Timeout(60)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class CoordinationOperationsAutoConfigurationTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
@@ -244,7 +246,8 @@ class CoordinationOperationsAutoConfigurationTests {
         CompletableFuture<OperationsStalled> event = new CompletableFuture<>();
         CountDownLatch release = new CountDownLatch(1);
         contextRunner
-                .withPropertyValues("coordination.operations.stall-threshold=50ms")
+                .withPropertyValues(
+                        "coordination.operations.stall-threshold=50ms", "coordination.operations.concurrency=1")
                 .withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((OperationsStalled stalled) -> event.complete(stalled))))
                 .run(applicationContext -> {

@@ -9,6 +9,7 @@ import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitial
 import io.coordination.spring.autoconfigure.internal.binding.PropertyNames;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,22 +24,26 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class CoordinationPropertiesTests {
 
-    private final ApplicationContextRunner contextRunner =
-            new ApplicationContextRunner().withUserConfiguration(Application.class);
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+            .withPropertyValues("coordination.store=local")
+            .withUserConfiguration(Application.class);
 
     @Test
-    void defaultsMatchCoreLockOptions() {
-        withBoundProperties(properties -> {
-            assertThat(properties.nodeId()).isNull();
-            assertThat(properties.locks().options()).isEqualTo(LockOptions.defaults());
-            assertThat(properties.locks().whenBusy()).isEqualTo(WhenBusy.FAIL);
-            assertThat(properties.locks().names()).isEmpty();
-            assertThat(properties.jdbc().fenceTable()).isEqualTo("coordination_fence");
-            assertThat(properties.jdbc().inboxTable()).isEqualTo("coordination_inbox");
-            assertThat(properties.jdbc().initializeSchema()).isEqualTo(SchemaInitialization.EMBEDDED);
-        });
+    void defaultsV1MatchCoreLockOptions() {
+        withBoundProperties(
+                properties -> {
+                    assertThat(properties.nodeId()).isNull();
+                    assertThat(properties.locks().options()).isEqualTo(LockOptions.defaults());
+                    assertThat(properties.locks().whenBusy()).isEqualTo(WhenBusy.FAIL);
+                    assertThat(properties.locks().names()).isEmpty();
+                    assertThat(properties.jdbc().fenceTable()).isEqualTo("coordination_fence");
+                    assertThat(properties.jdbc().inboxTable()).isEqualTo("coordination_inbox");
+                    assertThat(properties.jdbc().initializeSchema()).isEqualTo(SchemaInitialization.EMBEDDED);
+                },
+                "coordination.defaults=v1");
     }
 
     @Test

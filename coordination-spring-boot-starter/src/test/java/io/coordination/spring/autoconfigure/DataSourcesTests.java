@@ -17,6 +17,7 @@ import io.coordination.state.StateManagers;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -32,6 +33,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests an application with one database for its data and another for its locks. */
+@Tag("integration")
 class DataSourcesTests {
 
     private static final String URL_SETTINGS = ";DB_CLOSE_DELAY=-1";

@@ -1,7 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
-import static io.coordination.spring.autoconfigure.ConfiguredApplications.application;
 import static io.coordination.spring.autoconfigure.ConfiguredApplications.boundProperties;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.configuredOnlyBy;
 import static io.coordination.spring.autoconfigure.ConfiguredApplications.startupFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
 
 /** Tests {@code coordination.defaults}. Most tests replace the table of v2, so that they do not depend on its rows. */
+@Tag("integration")
 class DefaultsTests {
 
     private static final String TABLE = """
@@ -42,7 +44,7 @@ class DefaultsTests {
     private static final String V2 = "coordination.defaults: v2\n";
 
     private static ApplicationContextRunner withTable(String yaml, String... variables) {
-        return application(yaml, variables).withClassLoader(new ClassLoader(DefaultsTests.class.getClassLoader()) {
+        return configuredOnlyBy(yaml, variables).withClassLoader(new ClassLoader(DefaultsTests.class.getClassLoader()) {
             @Override
             public InputStream getResourceAsStream(String name) {
                 return name.endsWith("/defaults-v2.properties")
@@ -143,7 +145,7 @@ class DefaultsTests {
 
     @Test
     void unknownVersionIsReportedWithTheOtherProblems() {
-        assertThat(startupFailure(application("coordination: {defaults: v3, default: v2, locks.lease: soon}")))
+        assertThat(startupFailure(configuredOnlyBy("coordination: {defaults: v3, default: v2, locks.lease: soon}")))
                 .contains("coordination.defaults: The value must be one of v1, v2.")
                 .contains("Did you mean coordination.defaults?")
                 .contains("coordination.locks.lease");
@@ -159,7 +161,7 @@ class DefaultsTests {
             assertThat(table.stream()).noneMatch(section.prefix()::isAncestorOf);
         }
         assertThat(table.stream()).allMatch(PropertyNames.ROOT::isAncestorOf);
-        application(V2 + "coordination.store: local")
+        configuredOnlyBy(V2 + "coordination.store: local")
                 .run(context -> assertThat(context).hasNotFailed());
     }
 }

@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -58,6 +59,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 /** Tests listeners of durable topics in an application. */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class DurableTopicsAutoConfigurationTests {
 
     private static final String DURABLE_TOPIC_ARGUMENT = "--coordination.messages.topics.sales.publish=durable";
@@ -69,6 +71,7 @@ class DurableTopicsAutoConfigurationTests {
     private final JdbcTemplate adminJdbc = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
 
     private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+            .withPropertyValues("coordination.store=local")
             .withPropertyValues(
                     "coordination.node-id=box-a", DURABLE_TOPIC_ARGUMENT.substring(2), "spring.datasource.url=" + url)
             .withConfiguration(AutoConfigurations.of(
@@ -246,7 +249,8 @@ class DurableTopicsAutoConfigurationTests {
                 "spring.datasource.url=" + url.substring(0, url.indexOf(';')),
                 "spring.datasource.username=shop",
                 "spring.datasource.password=shop",
-                "coordination.jdbc.initialize-schema=never");
+                "coordination.jdbc.initialize-schema=never",
+                "coordination.jdbc.require-tables=false");
 
         restrictedRunner.withBean(Mails.class).run(applicationContext -> {
             publishUntilHandled(applicationContext, "order");
@@ -269,6 +273,7 @@ class DurableTopicsAutoConfigurationTests {
                 "MARIADB",
                 List.of(Application.class),
                 DURABLE_TOPIC_ARGUMENT,
+                "--coordination.jdbc.require-tables=false",
                 "--coordination.jdbc.outbox-table=" + nameTooLongForSuffix);
 
         assertThat(output).contains("R__coordination_tables.sql");

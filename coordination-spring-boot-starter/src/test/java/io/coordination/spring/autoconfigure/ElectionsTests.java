@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.WebApplicationType;
@@ -32,6 +33,7 @@ import org.springframework.context.event.EventListener;
 
 /** Tests leader election among several instances in one JVM, over real WebSockets. */
 @Timeout(300)
+@Tag("integration")
 class ElectionsTests {
 
     private static final String GROUP_PREFIX = "--coordination.election.groups.expiry.";

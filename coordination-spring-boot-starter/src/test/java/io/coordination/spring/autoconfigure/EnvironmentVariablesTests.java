@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class EnvironmentVariablesTests {
 
     private static final String LOCKS_PREFIX = "COORDINATION_LOCKS_NAMES_";
@@ -76,7 +78,7 @@ class EnvironmentVariablesTests {
             applicationContext.getBean(DistributedLockManager.class).run(Resource.named("other"), lease -> {});
         });
         assertThat(store.leases.remove(name)).hasSeconds(77);
-        assertThat(store.leases.remove("other")).hasSeconds(30);
+        assertThat(store.leases.remove("other")).hasSeconds(10);
 
         assertThat(optionsOf(application(yaml, variable), name))
                 .extracting(LockOptions::lease, LockOptions::maximumHold)
@@ -99,8 +101,10 @@ class EnvironmentVariablesTests {
                         .withWaitAtMost(ofSeconds(7))
                         .withMaximumHold(ofSeconds(8))
                         .withMinimumHold(ofSeconds(2))
-                        .withPermits(3));
-        assertThat(optionsOf(application, "sendInvoices")).isEqualTo(LockOptions.defaults());
+                        .withPermits(3)
+                        .withFenced(true));
+        assertThat(optionsOf(application, "sendInvoices"))
+                .isEqualTo(LockOptions.defaults().withLease(ofSeconds(10)).withFenced(true));
     }
 
     @Test
@@ -119,7 +123,7 @@ class EnvironmentVariablesTests {
         var application = application("", "coordination.locks.names.sendInvoices.lease=7s");
 
         assertThat(optionsOf(application, "sendInvoices").lease()).hasSeconds(7);
-        assertThat(optionsOf(application, "send-invoices").lease()).hasSeconds(30);
+        assertThat(optionsOf(application, "send-invoices").lease()).hasSeconds(10);
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,6 +35,7 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.jdbc.core.JdbcTemplate;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class ExactlyOnceAutoConfigurationTests {
 
     private static final String DURABLE_TOPIC_PROPERTY = "coordination.messages.topics.sales.publish=durable";
@@ -45,6 +47,7 @@ class ExactlyOnceAutoConfigurationTests {
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
 
     private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+            .withPropertyValues("coordination.store=local")
             .withPropertyValues("spring.datasource.url=" + url, "spring.datasource.username=sa")
             .withConfiguration(AutoConfigurations.of(
                     DataSourceAutoConfiguration.class,

@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,6 +37,7 @@ import org.springframework.web.bind.annotation.RestController;
  * latest point at which Spring still waits for it.
  */
 @Timeout(120)
+@Tag("integration")
 class InFlightWorkAtShutdownTests {
 
     /** The kinds of work, each with the shutdown phase in which it continues. */

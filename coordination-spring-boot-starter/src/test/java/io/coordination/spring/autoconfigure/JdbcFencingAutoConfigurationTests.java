@@ -12,6 +12,7 @@ import io.coordination.lock.StaleTokenException;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -28,6 +29,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
+@Tag("integration")
 class JdbcFencingAutoConfigurationTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
@@ -134,8 +136,7 @@ class JdbcFencingAutoConfigurationTests {
     @Test
     void unknownDataSourceNameFailsAndListsCandidates() {
         withTwoDataSources("nope")
-                .run(applicationContext -> assertThat(applicationContext)
-                        .getFailure()
+                .run(applicationContext -> assertThatThrownBy(() -> applicationContext.getBean(JdbcFencingGuard.class))
                         .rootCause()
                         .isInstanceOfSatisfying(
                                 InvalidConfigurationPropertyValueException.class,

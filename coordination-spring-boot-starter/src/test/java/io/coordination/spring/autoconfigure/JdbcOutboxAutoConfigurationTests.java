@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -27,9 +28,11 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
+@Tag("integration")
 class JdbcOutboxAutoConfigurationTests {
 
     private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+            .withPropertyValues("coordination.store=local")
             .withPropertyValues("coordination.node-id=box-a", "coordination.messages.topics.sales.publish=durable")
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
@@ -92,7 +95,9 @@ class JdbcOutboxAutoConfigurationTests {
     @Test
     void outboxIsNotCreatedWithoutDurableTopic() {
         embeddedDatabaseRunner
-                .withPropertyValues("coordination.messages.topics.sales.publish=after-commit")
+                .withPropertyValues(
+                        "coordination.messages.topics.sales.publish=after-commit",
+                        "coordination.messages.follow-durable-topics=false")
                 .run(app -> assertThat(app).hasNotFailed().doesNotHaveBean(Outbox.class));
     }
 

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,6 +37,7 @@ import org.springframework.context.event.EventListener;
 /** Tests that several instances in one JVM publish and receive messages over real WebSockets. */
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class MessagesTests {
 
     private static final PublishOptions HANDLED = PublishOptions.defaults()

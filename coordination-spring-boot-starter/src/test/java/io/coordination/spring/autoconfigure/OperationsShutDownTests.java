@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringApplication;
@@ -28,13 +29,15 @@ import org.springframework.context.annotation.Configuration;
 
 /** Tests complete applications that shut down while operations are running. */
 @Timeout(120)
+@Tag("integration")
 class OperationsShutDownTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
 
     @Test
     void runningOperationCompletesAndCanAcquireLocks() throws Exception {
-        ConfigurableApplicationContext context = start("--spring.main.web-application-type=none");
+        ConfigurableApplicationContext context =
+                start("--spring.main.web-application-type=none", "--coordination.operations.concurrency=1");
         AtomicOperationExecutor operations = context.getBean(AtomicOperationExecutor.class);
         DistributedLockManager locks = context.getBean(DistributedLockManager.class);
         CountDownLatch allSubmitted = new CountDownLatch(1);

@@ -20,6 +20,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 class OptionalBeansTests {
 
     private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+            .withPropertyValues("coordination.store=local")
             .withPropertyValues(
                     "management.endpoints.web.exposure.include=*", "spring.datasource.generate-unique-name=true")
             .withConfiguration(AutoConfigurations.of(

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** Tests that invalid {@code coordination.peers} settings fail startup with a readable message. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class PeerSettingsTests {
 
     private static final String SECRET_ARGUMENT = "--coordination.peers.secret=a secret for tests only";

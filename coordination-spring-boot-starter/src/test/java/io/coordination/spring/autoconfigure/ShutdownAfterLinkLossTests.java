@@ -9,6 +9,7 @@ import io.coordination.causal.PublishOptions;
 import io.coordination.stomp.FreePort;
 import io.coordination.test.network.Wire;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringApplication;
@@ -21,6 +22,7 @@ import org.springframework.context.annotation.Import;
 
 /** Tests an instance that shuts down just after losing its link to another instance. */
 @Timeout(60)
+@Tag("integration")
 class ShutdownAfterLinkLossTests {
 
     private final int portOfA = FreePort.find();

@@ -283,6 +283,7 @@ class StoreConnectionsTests {
 
         application.withBean(DataSource.class, () -> starting).run(context -> {
             JobStore jobs = context.getBean(JobStore.class);
+            context.getBean(SharedStates.class);
             assertThat(attempts).hasValue(1);
 
             isStarting.set(false);

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Tests how {@code initialize-schema} changes a table that an earlier release created. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class TableUpgradeTests {
 
     private static final List<TableChange> CHANGES = List.of(

@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import static io.coordination.spring.autoconfigure.ConfiguredApplications.application;
 import static io.coordination.spring.autoconfigure.ConfiguredApplications.boundProperties;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.configuredOnlyBy;
 import static io.coordination.spring.autoconfigure.ConfiguredApplications.startupFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +20,7 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.unit.DataSize;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class TypedValuesTests {
 
     @ParameterizedTest
@@ -46,7 +49,7 @@ class TypedValuesTests {
     void emptyPropertiesInFileUseDefaults(String empty) {
         String file = properties().stream().map(name -> name + ": " + empty).collect(Collectors.joining("\n"));
 
-        assertThat(boundProperties(application(file))).isEqualTo(boundProperties(application("")));
+        assertThat(boundProperties(configuredOnlyBy(file))).isEqualTo(boundProperties(configuredOnlyBy("")));
     }
 
     @Test
@@ -56,8 +59,8 @@ class TypedValuesTests {
                 .toArray(String[]::new);
 
         assertThat(boundProperties(
-                        application("coordination: {node-id: a, locks.lease: 5s, locks.renew: false}", variables)))
-                .isEqualTo(boundProperties(application("")));
+                        configuredOnlyBy("coordination: {node-id: a, locks.lease: 5s, locks.renew: false}", variables)))
+                .isEqualTo(boundProperties(configuredOnlyBy("")));
     }
 
     /**
@@ -99,15 +102,16 @@ class TypedValuesTests {
 
     @Test
     void emptyStoreLogsSameWarningAsMissingStore(CapturedOutput output) {
-        application("coordination.store:").run(context -> assertThat(context).hasNotFailed());
+        configuredOnlyBy("coordination.store:")
+                .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(output).contains("Coordination is limited to this JVM");
     }
 
     @Test
     void emptyStoreWithMemberListUsesPeers() {
-        application(
-                        "coordination: {node-id: a, peers: {members.a: 'ws://127.0.0.1:1', port: 0, address: 127.0.0.1}}",
+        configuredOnlyBy(
+                        "coordination: {defaults: v2, node-id: a, peers: {members.a: 'ws://127.0.0.1:1', port: 0, address: 127.0.0.1}}",
                         "COORDINATION_STORE=",
                         "COORDINATION_PEERS_SECRET=a secret for tests only")
                 .withConfiguration(AutoConfigurations.of(CoordinationPeersAutoConfiguration.class))
@@ -201,9 +205,18 @@ class TypedValuesTests {
                 .contains("lease = \"1m30\" is not a duration. Write it as 30s, ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"jdbc", "jobs", "locks", "messages", "operations"})
+    void valueOfASectionWithDefaultsLogsAWarning(String section, CapturedOutput output) {
+        application("coordination." + section + ": false")
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).containsOnlyOnce("coordination." + section + " is a section, so its value is ignored.");
+    }
+
     @Test
     void allInvalidValuesAreReportedTogether() {
-        assertThat(startupFailure(application("""
+        assertThat(startupFailure(configuredOnlyBy("""
             coordination:
               jdbc: true
               locks: {lease: 1m30, renew: maybe, when-busy: wait, max-retries: 10k, minimum-hold: '${NOT_SET}'}

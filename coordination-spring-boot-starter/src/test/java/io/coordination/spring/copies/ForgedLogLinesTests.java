@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,6 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
  * break.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class ForgedLogLinesTests {
 
     private static final String TEXT_WITH_LINE_BREAK = "text\nFORGED";

@@ -28,6 +28,7 @@ import io.coordination.stomp.FreePort;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,6 +43,7 @@ import org.springframework.context.annotation.Import;
 
 /** Runs several instances of the same application, with only the store configured. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class IdenticalInstancesTests {
     @RegisterExtension
     final StoreBackedInstances fixture = new StoreBackedInstances();

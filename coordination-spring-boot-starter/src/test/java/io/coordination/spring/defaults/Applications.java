@@ -1,5 +1,7 @@
 package io.coordination.spring.defaults;
 
+import static io.coordination.spring.TestEnvironment.overriding;
+
 import io.coordination.jdbc.JobDatabases;
 import io.coordination.redis.RealRedis;
 import io.coordination.spring.autoconfigure.EnableStarter;
@@ -81,7 +83,6 @@ public final class Applications implements AfterEachCallback, AutoCloseable {
                 .registerShutdownHook(false)
                 .properties(
                         "spring.application.name=" + name,
-                        "coordination.defaults=v2",
                         "coordination.jdbc.initialize-schema=always",
                         "coordination.peers.address=127.0.0.1");
         switch (store) {
@@ -91,7 +92,8 @@ public final class Applications implements AfterEachCallback, AutoCloseable {
                 builder.sources(Database.class)
                         .properties("spring.datasource.url=" + url(store), "spring.datasource.hikari.minimum-idle=0");
         }
-        ConfigurableApplicationContext context = builder.properties(properties).run();
+        ConfigurableApplicationContext context =
+                builder.environment(overriding(properties)).run();
         running.add(context);
         return context;
     }

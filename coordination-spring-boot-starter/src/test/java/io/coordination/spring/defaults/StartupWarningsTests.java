@@ -27,6 +27,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,6 +48,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Tests the warnings about mistakes that would otherwise be silent. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class StartupWarningsTests {
 
     private static final Pattern SELF_INVOCATION = Pattern.compile("\\.(\\w+)\\([^)]*\\) calls \\S+\\.(\\w+)\\(");

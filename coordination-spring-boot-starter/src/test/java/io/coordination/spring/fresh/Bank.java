@@ -75,6 +75,7 @@ final class Bank {
      */
     final EntityManager secondEntityManager;
 
+    private final Database database;
     private final EntityManagerFactory firstFactory;
     private final EntityManagerFactory secondFactory;
     private final EntityManagerFactory otherInstanceFactory;
@@ -140,6 +141,7 @@ final class Bank {
     }
 
     private Bank(Database database) {
+        this.database = database;
         pool = database.pool(4);
         HikariDataSource secondPool = database.pool(1);
         secondPool.setAutoCommit(false);
@@ -161,7 +163,14 @@ final class Bank {
                     beans.registerBean("first", WebMvcConfigurer.class, () -> openInView(firstFactory));
                     beans.registerBean("second", WebMvcConfigurer.class, () -> openInView(secondFactory));
                 })
-                .run("--server.address=127.0.0.1", "--server.port=0", "--coordination.election.groups.bank.priority=0");
+                .run(
+                        "--server.address=127.0.0.1",
+                        "--server.port=0",
+                        "--coordination.jdbc.initialize-schema=always",
+                        "--coordination.store=local",
+                        // On MariaDB and MySQL, a fence refuses a second data source, and fetches lazy connections
+                        "--coordination.locks.fenced=" + (database == Database.POSTGRESQL),
+                        "--coordination.election.groups.bank.priority=0");
         service = application.getBean(Service.class);
         locks = application.getBean(DistributedLockManager.class);
     }

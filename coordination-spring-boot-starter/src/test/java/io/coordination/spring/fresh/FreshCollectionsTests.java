@@ -16,6 +16,7 @@ import java.util.Set;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.proxy.HibernateProxy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,6 +28,7 @@ import org.springframework.dao.OptimisticLockingFailureException;
         value = {"POSTGRESQL", "MARIADB", "MYSQL"},
         embeddedOnly = "POSTGRESQL")
 @ExtendWith(Bank.CloseApplications.class)
+@Tag("integration")
 class FreshCollectionsTests {
 
     private final Bank bank;

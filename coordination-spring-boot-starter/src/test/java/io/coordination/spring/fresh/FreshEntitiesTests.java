@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -33,6 +34,7 @@ import org.springframework.transaction.TransactionDefinition;
         value = {"POSTGRESQL", "MARIADB", "MYSQL"},
         embeddedOnly = "POSTGRESQL")
 @ExtendWith(Bank.CloseApplications.class)
+@Tag("integration")
 class FreshEntitiesTests {
 
     private final Bank bank;

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** Tests each way of acquiring a lock, in a request that has already read a wallet. */
 @ExtendWith(Bank.CloseApplications.class)
+@Tag("integration")
 class LockEntryPointTests {
 
     private final Bank bank = Bank.forDatabase(Database.POSTGRESQL);

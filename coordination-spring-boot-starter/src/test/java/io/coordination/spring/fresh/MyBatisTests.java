@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.apache.ibatis.annotations.Select;
 import org.apache.ibatis.mapping.Environment;
 import org.apache.ibatis.session.SqlSessionFactoryBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.mybatis.spring.SqlSessionTemplate;
 import org.mybatis.spring.transaction.SpringManagedTransactionFactory;
 
 @ExtendWith(Bank.CloseApplications.class)
+@Tag("integration")
 class MyBatisTests {
 
     interface WalletMapper {

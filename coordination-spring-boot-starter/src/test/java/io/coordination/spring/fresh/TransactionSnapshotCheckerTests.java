@@ -9,6 +9,7 @@ import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.Resource;
 import io.coordination.spring.internal.fresh.StaleReadWarnings;
 import io.coordination.spring.internal.fresh.TransactionSnapshotChecker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -19,6 +20,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests how each database reports that a transaction has taken its snapshot. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class TransactionSnapshotCheckerTests {
 
     private static final String STALE_DATA_WARNING = "may read stale data";

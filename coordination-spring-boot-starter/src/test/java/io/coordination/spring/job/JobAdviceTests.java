@@ -46,6 +46,7 @@ import reactor.core.scheduler.Schedulers;
  */
 @Tag("aop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 class JobAdviceTests {
 
     @AutoClose

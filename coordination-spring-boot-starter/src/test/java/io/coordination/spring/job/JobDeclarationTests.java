@@ -39,6 +39,7 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
  */
 @Tag("aop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 class JobDeclarationTests {
 
     @AutoClose

@@ -1,5 +1,7 @@
 package io.coordination.spring.job;
 
+import static io.coordination.spring.TestEnvironment.overriding;
+
 import io.coordination.jdbc.JobDatabases;
 import io.coordination.redis.RealRedis;
 import io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration;
@@ -75,7 +77,8 @@ final class JobInstances implements AutoCloseable {
                 builder.sources(Database.class)
                         .properties("coordination.store=jdbc", "spring.datasource.url=" + JobDatabases.url(store));
         }
-        ConfigurableApplicationContext context = builder.properties(properties).run();
+        ConfigurableApplicationContext context =
+                builder.environment(overriding(properties)).run();
         contexts.add(context);
         return new JobInstance(nodeId, context);
     }

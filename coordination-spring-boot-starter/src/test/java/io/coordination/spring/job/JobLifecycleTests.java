@@ -10,6 +10,7 @@ import io.coordination.job.JobTick;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * Tests for job runs that are affected by a shutdown, a pause or their maximum hold time. A tick is one scheduled
  * execution of a job.
  */
+@Tag("integration")
 class JobLifecycleTests {
 
     @AutoClose

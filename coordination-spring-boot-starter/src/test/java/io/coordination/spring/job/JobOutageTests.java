@@ -41,13 +41,13 @@ class JobOutageTests {
     static class Jobs extends RecordingBean {
 
         @Scheduled(cron = EVERY_SECOND)
-        @SchedulerLock(name = "skipping", lease = "4s")
+        @SchedulerLock(name = "skipping", lease = "4s", catchUp = 0)
         public void skipping() {
             recorder.record("skipping");
         }
 
         @Scheduled(cron = EVERY_SECOND)
-        @SchedulerLock(name = "failing", lease = "4s", onStoreFailure = OnStoreFailure.FAIL)
+        @SchedulerLock(name = "failing", lease = "4s", catchUp = 0, onStoreFailure = OnStoreFailure.FAIL)
         public void failing() {
             recorder.record("failing");
         }

@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.annotation.Bean;
@@ -27,6 +28,7 @@ import reactor.core.publisher.Mono;
  * Verifies that jobs run on the scheduler that Spring would choose, and take the current time from its clock. A tick is
  * one scheduled execution of a job.
  */
+@Tag("integration")
 class JobSchedulerTests {
 
     @AutoClose
@@ -91,7 +93,7 @@ class JobSchedulerTests {
     @Test
     void jobRunsOnNamedScheduler() {
         JobInstance instance = instances.start("LOCAL", List.of(TwoSchedulers.class, Jobs.class, Reports.class));
-        assertRunsOn("usual", "taskScheduler-", instance);
+        assertRunsOn("usual", "coordination-job-", instance);
         List.of("delay", "cron", "mono").forEach(job -> assertRunsOn(job, "reports-", instance));
     }
 
@@ -114,14 +116,17 @@ class JobSchedulerTests {
     @Test
     void jobUsesConfigurerExecutorWithLazyInitialization() {
         JobInstance instance = instances.start(
-                "LOCAL", List.of(CustomExecutorConfigurer.class, Jobs.class), "spring.main.lazy-initialization=true");
+                "LOCAL",
+                List.of(CustomExecutorConfigurer.class, Jobs.class),
+                "spring.main.lazy-initialization=true",
+                "coordination.jobs.own-threads=false");
         assertRunsOn("usual", "own", instance);
     }
 
     static class Nightly extends RecordingBean {
 
         @Scheduled(cron = "0 30 2 * * *", zone = "Europe/Berlin")
-        @SchedulerLock(name = "lost")
+        @SchedulerLock(name = "lost", catchUp = 0)
         public void lost() {
             recorder.record("lost");
         }

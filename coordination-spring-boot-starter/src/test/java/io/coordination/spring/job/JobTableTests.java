@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.springframework.scheduling.config.TaskSchedulerRouter;
 
 /** Tests for applications whose job table is missing, inaccessible or not needed. Each test uses an empty database. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class JobTableTests {
 
     @AutoClose
@@ -63,6 +65,7 @@ class JobTableTests {
         return instances.start(
                 "H2",
                 List.of(beanClass),
+                "coordination.jdbc.require-tables=false",
                 "spring.datasource.url=" + url,
                 "spring.datasource.username=" + user,
                 property);

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -26,6 +27,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** A long job runs beside a frequent one, and Spring's scheduler has a single thread. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class JobThreadsTests {
 
     @AutoClose

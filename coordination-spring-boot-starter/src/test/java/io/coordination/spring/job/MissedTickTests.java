@@ -7,13 +7,13 @@ import io.coordination.job.JobTick;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests which jobs run a tick that has passed while no instance was running. */
+@Tag("integration")
 class MissedTickTests {
-
-    private static final String V2 = "coordination.defaults=v2";
 
     @AutoClose
     private final JobInstances instances = new JobInstances();
@@ -41,11 +41,11 @@ class MissedTickTests {
 
     @Test
     void latestMissedTickRunsLateUnlessTheJobSetsCatchUp() {
-        JobInstance first = instances.start("H2", List.of(Jobs.class), V2, "clock.date=2131-03-15T12:00:00Z");
+        JobInstance first = instances.start("H2", List.of(Jobs.class), "clock.date=2131-03-15T12:00:00Z");
         instances.runs.awaitRuns("clock", 1);
         first.context().close();
 
-        instances.start("H2", List.of(Jobs.class), V2, "clock.date=2131-03-18T12:00:00Z");
+        instances.start("H2", List.of(Jobs.class), "clock.date=2131-03-18T12:00:00Z");
         instances.runs.awaitRuns("late", 1);
         instances.runs.awaitMoreRuns("clock", 1);
 

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -18,6 +19,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * Verifies that each tick (scheduled execution) of a job runs once, on three instances whose scheduler clocks differ by
  * up to ten minutes. No job has a minimum hold.
  */
+@Tag("integration")
 class OncePerTickTests {
 
     private static final Duration PERIOD = Duration.ofMillis(200);

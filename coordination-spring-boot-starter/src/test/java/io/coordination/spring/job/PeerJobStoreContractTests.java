@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 
+@Tag("integration")
 class PeerJobStoreContractTests extends JobStoreContract {
 
     private static final List<String> VOTERS = List.of("a", "b", "c");

@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
+@Tag("integration")
 class Jackson2GenericPayloadsTests extends GenericPayloadsTests {
 
     @Override

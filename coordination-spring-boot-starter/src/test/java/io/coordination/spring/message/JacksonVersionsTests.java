@@ -50,6 +50,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -59,6 +60,7 @@ import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Verifies that each Jackson version reads the output of both versions. */
+@Tag("integration")
 class JacksonVersionsTests {
 
     private static final Instant INSTANT = Instant.parse("2026-01-02T03:04:05.123456789Z");

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.reactivestreams.Publisher;
@@ -33,6 +34,7 @@ import org.springframework.core.PriorityOrdered;
 import reactor.core.publisher.Mono;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class AnnotationValidatorTests {
 
     @Test

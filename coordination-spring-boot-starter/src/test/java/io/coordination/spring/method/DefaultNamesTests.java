@@ -22,6 +22,7 @@ import org.springframework.context.annotation.Bean;
 
 @Tag("aop")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class DefaultNamesTests {
 
     static Stream<List<Class<?>>> conflictingBeans() {

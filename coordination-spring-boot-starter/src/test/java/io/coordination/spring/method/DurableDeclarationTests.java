@@ -9,12 +9,14 @@ import io.coordination.spring.autoconfigure.DurableOperationsAutoConfiguration;
 import java.io.InputStream;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.jdbc.core.JdbcTemplate;
 import reactor.core.publisher.Flux;
 
 /** Tests the startup validation of durable operations. */
+@Tag("integration")
 class DurableDeclarationTests {
 
     @AutoClose

@@ -32,6 +32,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 @Tag("aop")
+@Tag("integration")
 class ListenerMethodTests {
 
     @Test
@@ -131,7 +132,8 @@ class ListenerMethodTests {
                     Subscriber<?> withDefaults =
                             synchronizer(app).subscriber("listenerMethodTests.Configured.defaults");
                     assertThat(withDefaults.topic()).isEqualTo("seats");
-                    assertThat(withDefaults.options()).isEqualTo(SubscriberOptions.defaults());
+                    assertThat(withDefaults.options())
+                            .isEqualTo(SubscriberOptions.defaults().withAttempts(25));
 
                     Subscriber<?> customized = synchronizer(app).subscriber("board of seats");
                     assertThat(customized.topic()).isEqualTo("seats");

@@ -34,6 +34,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 @Tag("aop")
+@Tag("integration")
 class LockedOperationTests {
 
     private static final Resource SALE = Resource.of("sale", "1");
@@ -223,6 +224,7 @@ class LockedOperationTests {
 
     private static void run(Scenario scenario) {
         OperationContexts.withDatabaseAnd(Sales.class, LockingService.class)
+                .withPropertyValues(OperationContexts.ONE_SLOT)
                 .run(app -> scenario.run(
                         app,
                         app.getBean(Sales.class),

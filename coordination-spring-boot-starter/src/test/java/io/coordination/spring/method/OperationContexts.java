@@ -7,13 +7,13 @@ import java.util.concurrent.CompletionException;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/**
- * Creates context runners for applications with {@code @AtomicOperation} and an executor that runs one operation at a
- * time.
- */
+/** Creates context runners for applications with {@code @AtomicOperation}. */
 final class OperationContexts {
 
     private OperationContexts() {}
+
+    /** Makes a second operation wait for the first. */
+    static final String ONE_SLOT = "coordination.operations.concurrency=1";
 
     static ApplicationContextRunner with(Class<?>... beans) {
         return withExecutor(LockContext.with(beans));

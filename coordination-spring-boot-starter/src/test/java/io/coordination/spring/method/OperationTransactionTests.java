@@ -27,6 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests annotated operations that are called in a transaction. */
 @Tag("aop")
+@Tag("integration")
 class OperationTransactionTests {
 
     private static final List<Named<BiConsumer<AssertableApplicationContext, Runnable>>> TRANSACTIONS = List.of(

@@ -29,6 +29,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 @Tag("aop")
+@Tag("integration")
 class OperationWithOtherAdviceTests {
 
     @Test
@@ -51,6 +52,7 @@ class OperationWithOtherAdviceTests {
     @Test
     void asyncMethodWaitsForSlotOnTaskExecutorThread() {
         OperationContexts.with(AsyncConfiguration.class, Worker.class)
+                .withPropertyValues(OperationContexts.ONE_SLOT)
                 .withConfiguration(AutoConfigurations.of(TaskExecutionAutoConfiguration.class))
                 .run(app -> {
                     Worker worker = app.getBean(Worker.class);

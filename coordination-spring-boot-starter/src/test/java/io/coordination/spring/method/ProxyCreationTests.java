@@ -23,6 +23,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.util.ClassUtils;
 
 @Tag("aop")
+@Tag("integration")
 class ProxyCreationTests {
 
     private static final boolean ASPECTJ_EXPECTED = Boolean.getBoolean("coordination.test.aspectj");

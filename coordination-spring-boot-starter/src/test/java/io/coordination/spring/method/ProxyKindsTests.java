@@ -33,6 +33,7 @@ import org.springframework.context.annotation.ScopedProxyMode;
 
 /** Verifies that each annotation behaves the same for every kind of proxy. */
 @Tag("aop")
+@Tag("integration")
 class ProxyKindsTests {
 
     enum ProxyKind {

@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.ObjectProvider;
@@ -29,6 +30,7 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class ReactiveOperationTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -354,6 +356,7 @@ class ReactiveOperationTests {
 
     private static void run(Scenario scenario) {
         OperationContexts.with(Feed.class)
+                .withPropertyValues(OperationContexts.ONE_SLOT)
                 .run(app -> scenario.run(app.getBean(Feed.class), app.getBean(AtomicOperationExecutor.class)));
     }
 

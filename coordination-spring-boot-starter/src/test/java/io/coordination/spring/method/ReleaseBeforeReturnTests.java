@@ -30,6 +30,7 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Verifies for every entry point that a call returns only after a slow store has released its lock. */
+@Tag("integration")
 class ReleaseBeforeReturnTests {
 
     private static final Resource SEAT = Resource.named("seat");

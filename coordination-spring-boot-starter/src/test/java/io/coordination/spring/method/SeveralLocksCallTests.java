@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -39,6 +40,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
 /** Tests each kind of method with several locks. */
+@Tag("integration")
 class SeveralLocksCallTests {
     private static final Resource ACCOUNT_A = Resource.of("account", "a");
     private static final Resource ACCOUNT_B = Resource.of("account", "b");

@@ -20,6 +20,7 @@ import org.springframework.core.annotation.AliasFor;
 
 /** Tests the ways to declare several locks, and the resources that a call locks as a result. */
 @Tag("aop")
+@Tag("integration")
 class SeveralLocksDeclarationTests {
 
     @Test

@@ -14,9 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.ObjectProvider;
 
+@Tag("integration")
 class StageOperationTests {
 
     private final CompletableFuture<String> work = new CompletableFuture<>();
@@ -122,6 +124,7 @@ class StageOperationTests {
 
     private static void run(Scenario scenario) {
         OperationContexts.with(Jobs.class)
+                .withPropertyValues(OperationContexts.ONE_SLOT)
                 .run(app -> scenario.run(app.getBean(Jobs.class), app.getBean(AtomicOperationExecutor.class)));
     }
 

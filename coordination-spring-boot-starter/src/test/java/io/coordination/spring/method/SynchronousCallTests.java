@@ -27,6 +27,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.annotation.AliasFor;
 
 @Tag("aop")
+@Tag("integration")
 class SynchronousCallTests {
 
     @Test

@@ -27,12 +27,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.annotation.AliasFor;
 
+@Tag("integration")
 class SynchronousOperationTests {
 
     @Test
@@ -301,10 +303,13 @@ class SynchronousOperationTests {
     }
 
     private static void run(Scenario scenario) {
-        OperationContexts.with(Desk.class).withPropertyValues("desk.timeout=1h").run(app -> {
-            assertThat(app).hasNotFailed();
-            scenario.run(app, app.getBean(Desk.class), app.getBean(AtomicOperationExecutor.class));
-        });
+        OperationContexts.with(Desk.class)
+                .withPropertyValues(OperationContexts.ONE_SLOT)
+                .withPropertyValues("desk.timeout=1h")
+                .run(app -> {
+                    assertThat(app).hasNotFailed();
+                    scenario.run(app, app.getBean(Desk.class), app.getBean(AtomicOperationExecutor.class));
+                });
     }
 
     private interface Scenario {

@@ -27,6 +27,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 @Tag("aop")
+@Tag("integration")
 class TransactionTests {
 
     private static final Resource SALE = Resource.named("sale");

@@ -8,7 +8,9 @@ import io.coordination.spring.FakeChannel;
 import io.coordination.spring.actuate.JobsReport;
 import io.coordination.spring.actuate.JobsReport.JobRow;
 import io.coordination.spring.actuate.JobsReport.RunRow;
+import io.coordination.spring.actuate.PauseRow;
 import io.coordination.spring.actuate.internal.DataFilter;
+import io.coordination.spring.actuate.internal.MessageContent;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.page.Activity.Contention;
 import io.coordination.spring.page.Activity.Counts;
@@ -25,6 +27,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,8 +38,8 @@ import org.skyscreamer.jsonassert.JSONCompareMode;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * Tests the JSON that the pages of two instances exchange. Each line of the resource file has the name of a message, and
- * the JSON that release 0.3 wrote for it. A later release may add fields.
+ * Tests the JSON that the pages of two instances exchange. Each line of the resource files has the name of a message, and
+ * the JSON that release 0.3 or 0.4 wrote for it. A later release may add fields.
  */
 class ReleasedPageMessagesTests {
 
@@ -56,6 +59,10 @@ class ReleasedPageMessagesTests {
             new Response(snapshot(), null, null),
             "jobs response",
             new Response(null, null, jobs()),
+            "search response",
+            new Response(snapshotWithCachesAndMatches(), null, null),
+            "paused job response",
+            new Response(null, null, pausedJob()),
             "action response",
             new Response(null, "The job was started.", null));
 
@@ -120,19 +127,72 @@ class ReleasedPageMessagesTests {
                         Action.RETIRE,
                         Action.RETRY_ROLLBACK,
                         Action.RESOLVE,
-                        Action.RUN_JOB))
+                        Action.RUN_JOB,
+                        Action.PAUSE_JOB,
+                        Action.RESUME_JOB,
+                        Action.PAUSE_LISTENER,
+                        Action.RESUME_LISTENER,
+                        Action.FIRE_TIMER,
+                        Action.CANCEL_TIMER))
                 .isEqualTo("release step-down give-again undo-again redeliver redeliver-all discard discard-all"
-                        + " retire retry-rollback resolve run-job");
+                        + " retire retry-rollback resolve run-job pause-job resume-job pause-listener resume-listener"
+                        + " fire-timer cancel-timer");
     }
 
     private static String released(String name) throws IOException {
-        return new ClassPathResource("format-3.txt", ReleasedPageMessagesTests.class)
-                .getContentAsString(UTF_8)
-                .lines()
+        return Stream.concat(linesOf("format-3.txt"), linesOf("format-4.txt"))
                 .filter(line -> line.startsWith(name + ": "))
                 .findFirst()
                 .orElseThrow()
                 .substring(name.length() + 2);
+    }
+
+    private static Stream<String> linesOf(String file) throws IOException {
+        return new ClassPathResource(file, ReleasedPageMessagesTests.class)
+                .getContentAsString(UTF_8)
+                .lines();
+    }
+
+    private static Snapshot snapshotWithCachesAndMatches() {
+        MessageContent content = new MessageContent("A-12", "Sold", "{\"seat\":12}", "{tenant=Süd}");
+        Snapshot.Matches matches = new Snapshot.Matches(
+                List.of(new Snapshot.EndedLock("box-a", "seat", "A-12", "2026-07-02T10:00:00Z", 40, "released")),
+                List.of(new Snapshot.Operation("box-a", "charge", "A-12", "failed", 250, null, "charge:7", "Offline")),
+                List.of(new Snapshot.DeadLetterRow("box-a", "mails", "sales", "box-b/1#4", "No address", content)),
+                List.of(new Snapshot.Event("box-a", 900, "The lease on A-12 was lost.")));
+        return new Snapshot(
+                "box-a",
+                "1.5",
+                null,
+                0,
+                0,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                List.of(new Snapshot.CacheRow("box-a", "prices", 1, 2, 3, Map.of("too-many-keys", 4L))),
+                matches);
+    }
+
+    private static JobsReport pausedJob() {
+        Instant tick = Instant.parse("2026-07-02T10:00:00Z");
+        Duration hour = Duration.ofHours(1);
+        RunRow running = new RunRow(tick, "manual", 1, "box-a", tick, hour, "running", null);
+        RunRow failed = new RunRow(tick, "schedule", 1, "box-b", tick, hour, "failed", "Error", "Offline", null, null);
+        RunRow skipped =
+                new RunRow(tick, "schedule", 1, "box-b", tick, Duration.ZERO, "skipped", null, null, "no-thread", 3);
+        PauseRow pause = new PauseRow("Zoë", tick.plusSeconds(1), true);
+        JobRow job = new JobRow(
+                "billing", List.of(), running, failed, null, null, 1, false, false, null, running, skipped, pause);
+        return new JobsReport(1, List.of(job), null, tick, null);
     }
 
     private static Snapshot snapshot() {

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.boot.test.context.TestConfiguration;
@@ -40,6 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Two instances hold one lock, as after a pause of the old holder. The store forgets the first lease, and that lease is
  * so long that its holder does not notice.
  */
+@Tag("integration")
 class FencedLockTests {
 
     /** The ways to fence a transaction. */

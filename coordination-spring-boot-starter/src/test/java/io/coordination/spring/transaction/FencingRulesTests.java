@@ -28,6 +28,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -47,9 +48,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Tests which transactions are fenced, and what fencing does to their snapshots and to its table. */
 @ParameterizedClass
 @StoreSource(embeddedOnly = "POSTGRESQL")
+@Tag("integration")
 class FencingRulesTests {
-
-    static final String V2 = "coordination.defaults=v2";
 
     private static DataSource database;
     private static Shop shop;
@@ -60,7 +60,7 @@ class FencingRulesTests {
     @BeforeParameterizedClassInvocation
     static void start(Server server) {
         database = server.createDatabase();
-        shop = Shop.start(database, Access.JDBC, List.of(Accounts.class), V2);
+        shop = Shop.start(database, Access.JDBC, List.of(Accounts.class));
     }
 
     @AfterParameterizedClassInvocation
@@ -136,7 +136,7 @@ class FencingRulesTests {
     @Test
     void routerUsesTheTableOfItsDefaultDatabase() {
         try (HikariDataSource pool = Shop.pool(database);
-                Shop routed = new Shop(Shop.route(pool, pool), database, Access.JDBC, List.of(Accounts.class), V2)) {
+                Shop routed = new Shop(Shop.route(pool, pool), database, Access.JDBC, List.of(Accounts.class))) {
             verifyOldSnapshots(routed);
         }
     }

@@ -1,6 +1,6 @@
 package io.coordination.spring.transaction;
 
-import static io.coordination.spring.transaction.FencingRulesTests.V2;
+import static io.coordination.spring.TestEnvironment.V1;
 import static io.coordination.spring.transaction.FencingRulesTests.deposit;
 import static io.coordination.spring.transaction.FencingRulesTests.fencedNames;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +22,7 @@ import io.coordination.spring.transaction.Shop.Access;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.aop.framework.ProxyFactory;
@@ -33,6 +34,7 @@ import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
 
 /** Tests fenced locks in applications with other defaults, pools, tables and methods. */
+@Tag("integration")
 class FencingSetupTests {
 
     @EnableScheduling
@@ -53,7 +55,7 @@ class FencingSetupTests {
     @Test
     void defaultsV1FenceOnlyWhatAsksForIt() {
         DataSource database = Server.H2.createDatabase();
-        try (Shop shop = Shop.start(database, Access.JDBC, List.of(Accounts.class, Job.class))) {
+        try (Shop shop = Shop.start(database, Access.JDBC, List.of(Accounts.class, Job.class), V1)) {
             deposit(shop, shop.createAccount());
 
             Shop.await(() -> !fencedNames(shop).isEmpty());
@@ -92,7 +94,6 @@ class FencingSetupTests {
                 database,
                 Access.JDBC,
                 List.of(Accounts.class),
-                V2,
                 "coordination.store=local",
                 "coordination.jdbc.initialize-schema=never")) {
             long id = shop.createAccount();
@@ -136,7 +137,6 @@ class FencingSetupTests {
                         database,
                         Access.JDBC,
                         List.of(Accounts.class, ReactiveMethod.class),
-                        V2,
                         "coordination.store=local",
                         "coordination.jdbc.initialize-schema=never"))
                 .withStackTraceContaining("reactive transactions cannot be fenced")

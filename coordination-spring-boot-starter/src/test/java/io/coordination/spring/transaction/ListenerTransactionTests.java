@@ -1,5 +1,6 @@
 package io.coordination.spring.transaction;
 
+import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
@@ -13,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.TestConfiguration;
@@ -32,6 +34,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** Tests that the transaction that records a message is the one that the listener's method declares. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class ListenerTransactionTests {
 
     private static final String[] TOPICS = {
@@ -166,11 +169,11 @@ class ListenerTransactionTests {
         List<Class<?>> beans = List.of(ImpossibleListeners.class, Managers.class);
         String[] reasons = {"does not use the DataSource", "its propagation keeps it out", "cannot be read-only"};
 
-        Shop.start(database, Access.JDBC, beans, TOPICS).close();
+        Shop.start(database, Access.JDBC, beans, TOPICS[0], V1).close();
         assertThat(output).contains(reasons);
 
         assertThatException()
-                .isThrownBy(() -> Shop.start(database, Access.JDBC, beans, TOPICS[0], "coordination.defaults=v2"))
+                .isThrownBy(() -> Shop.start(database, Access.JDBC, beans, TOPICS[0]))
                 .withMessageContainingAll(reasons);
     }
 }

@@ -1,5 +1,7 @@
 package io.coordination.spring.transaction;
 
+import static io.coordination.spring.TestEnvironment.overriding;
+
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.spring.autoconfigure.EnableStarter;
 import io.coordination.spring.transaction.Entities.Account;
@@ -78,7 +80,7 @@ final class Shop implements AutoCloseable {
                         "coordination.node-id=shop-" + newId(),
                         "coordination.peers.enabled=false",
                         "coordination.jdbc.initialize-schema=always")
-                .properties(properties)
+                .environment(overriding(properties))
                 .initializers((GenericApplicationContext registry) -> registerBeans(registry))
                 .run();
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +30,7 @@ import org.springframework.beans.BeanUtils;
 
 /** Tests that {@link TestTimers} also waits for a timer that fires by itself between two of its queries. */
 @Timeout(120)
+@Tag("integration")
 class TestTimersTests {
 
     @RegisterExtension

@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,6 +44,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests setting, cancelling and firing on each database. */
 @Timeout(300)
+@Tag("integration")
 class TimersTests {
 
     private static final int RACES = Integer.getInteger("timer.races", 200);
@@ -216,7 +218,8 @@ class TimersTests {
             assertThat(FIRED).allMatch(id -> id.startsWith("other"));
         });
 
-        assertThat(fireAll()).hasSize(140).containsSequence(locked);
+        // In any order, because a query that overlaps the rollback skips only the first rows
+        assertThat(fireAll()).hasSize(140).containsAll(locked);
     }
 
     @ParameterizedTest

@@ -27,10 +27,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Crosses each way in which a transaction can end with each feature that depends on that end. */
+@Tag("integration")
 class TransactionEndTests {
 
     private enum Feature {

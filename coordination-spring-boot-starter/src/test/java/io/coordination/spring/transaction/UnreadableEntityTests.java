@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hibernate.Hibernate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.OptimisticLockingFailureException;
@@ -28,6 +29,7 @@ import org.springframework.transaction.annotation.Transactional;
 /**
  * Tests entities that cannot be re-read when the lock is acquired. The caller must not fail, and no update may be lost.
  */
+@Tag("integration")
 class UnreadableEntityTests {
 
     static class Locks {
@@ -94,7 +96,14 @@ class UnreadableEntityTests {
         HikariDataSource pool = Shop.pool(database);
         pool.setConnectionInitSql("set role " + role);
         try (Shop shop = new Shop(
-                pool, database, Access.JPA, List.of(Locks.class), "coordination.jdbc.initialize-schema=never")) {
+                pool,
+                database,
+                Access.JPA,
+                List.of(Locks.class),
+                "coordination.jdbc.initialize-schema=never",
+                "coordination.store=local",
+                // A fenced lock is refused without its table
+                "coordination.locks.fenced=false")) {
             long id = shop.createAccount();
             Runnable setTenant = () -> shop.jdbc.execute("set local shop.tenant = '1'");
             Consumer<Runnable> asTenant = work -> shop.bean(Locks.class).run(id, () -> {

@@ -12,10 +12,12 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("integration")
 class ReplicatedSetTests {
     private static final ProcessId REMOTE_PROCESS = new ProcessId("other", 1);
     private static final List<List<String>> LARGE_ENTRIES =

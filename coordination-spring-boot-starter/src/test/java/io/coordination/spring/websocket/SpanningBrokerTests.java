@@ -9,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -40,6 +41,7 @@ import org.springframework.web.socket.messaging.WebSocketStompClient;
  * Verifies that the simple brokers of two instances in a member list act as one. {@code ChatTests} covers all features,
  * with discovered instances and a browser.
  */
+@Tag("integration")
 class SpanningBrokerTests {
 
     private final List<String> members = Stream.of("a", "b")

@@ -25,11 +25,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests that operations and transitions keep the tenant of their caller, and do not get another tenant's result. */
 @Timeout(120)
+@Tag("integration")
 class CallerContextTests {
 
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();

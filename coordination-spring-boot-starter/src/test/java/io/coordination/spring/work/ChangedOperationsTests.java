@@ -1,7 +1,7 @@
 package io.coordination.spring.work;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
-import static io.coordination.spring.work.Deployments.V2;
+import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -137,7 +137,7 @@ class ChangedOperationsTests {
     void rollbackGetsItsArgumentsByName(Class<?> version, List<Object> arguments) {
         leaveTransferOpen();
 
-        deployments.start(List.of(version), V2).retryStuck();
+        deployments.start(List.of(version)).retryStuck();
 
         eventually(() -> assertThat(deployments.calls).containsExactly(arguments));
     }
@@ -146,10 +146,10 @@ class ChangedOperationsTests {
     void rollbackWaitsForAVersionThatCanMatchItsArguments(CapturedOutput output) {
         leaveTransferOpen();
 
-        assertStuck(deployments.start(List.of(RenamedAndSwapped.class)), "@JsonAlias(\"from\")");
-        assertStuck(deployments.start(List.of(Required.class)), "parameter currency has no stored argument");
-        assertStuck(deployments.start(List.of(Renamed.class), V2), "@JsonAlias(\"cents\")");
-        deployments.start(List.of(Renamed.class)).retryStuck();
+        assertStuck(deployments.start(List.of(RenamedAndSwapped.class), V1), "@JsonAlias(\"from\")");
+        assertStuck(deployments.start(List.of(Required.class), V1), "parameter currency has no stored argument");
+        assertStuck(deployments.start(List.of(Renamed.class)), "@JsonAlias(\"cents\")");
+        deployments.start(List.of(Renamed.class), V1).retryStuck();
 
         eventually(() -> assertThat(deployments.calls).containsExactly(List.of("ann", "bob", 700)));
         assertThat(output).contains("matches arguments by position");

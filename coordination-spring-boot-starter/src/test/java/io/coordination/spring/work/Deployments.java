@@ -1,5 +1,7 @@
 package io.coordination.spring.work;
 
+import static io.coordination.spring.TestEnvironment.overriding;
+
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.PublishOptions;
 import io.coordination.durable.DurableListeners;
@@ -29,8 +31,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Starts versions of one application on one database, without links. They are closed after each test. */
 final class Deployments implements AfterEachCallback {
-
-    static final String V2 = "coordination.defaults=v2";
 
     @Configuration(proxyBeanMethods = false)
     @EnableStarter(with = {"Transaction", "Jackson"})
@@ -117,7 +117,7 @@ final class Deployments implements AfterEachCallback {
                         "coordination.operations.rollback-attempts=1",
                         "coordination.operations.durable.retry-backoff=15m",
                         "coordination.operations.durable.lease=1s")
-                .properties(properties)
+                .environment(overriding(properties))
                 .initializers((GenericApplicationContext context) -> {
                     context.getBeanFactory().registerSingleton("dataSource", dataSource);
                     context.registerBean(JdbcTemplate.class, () -> jdbc);

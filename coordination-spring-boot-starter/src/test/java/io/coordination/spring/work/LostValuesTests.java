@@ -1,6 +1,6 @@
 package io.coordination.spring.work;
 
-import static io.coordination.spring.work.Deployments.V2;
+import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -37,6 +37,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -51,6 +52,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** Tests values that JSON would change, within one version of the application. */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class LostValuesTests {
 
     private static final List<PayloadCodec> PAYLOAD_CODECS = libraries()
@@ -199,7 +201,7 @@ class LostValuesTests {
 
     @Test
     void lossyTypesWarnAtStartupOrFailItTogether(CapturedOutput output) {
-        deployments.start(List.of(Payments.class)).stop();
+        deployments.start(List.of(Payments.class), V1).stop();
         String[] problems = {
             "The field card of " + Hidden.class.getName(),
             "The field card of " + WriteOnly.class.getName(),
@@ -207,12 +209,12 @@ class LostValuesTests {
         };
         assertThat(output).contains(problems).contains("With coordination.strict-types, this is refused.");
 
-        assertThatThrownBy(() -> deployments.start(List.of(Payments.class), V2)).hasMessageContainingAll(problems);
+        assertThatThrownBy(() -> deployments.start(List.of(Payments.class))).hasMessageContainingAll(problems);
     }
 
     @Test
     void strictTypesRefuseALossyValueBeforeAnythingHappens() {
-        Instance instance = deployments.start(List.of(), V2);
+        Instance instance = deployments.start(List.of());
         Untyped lossy = new Untyped(Map.of("price", new Money(700)));
         DurableOperation<Untyped, Boolean> importRows = instance.bean(DurableOperations.class)
                 .define("import", Untyped.class, Boolean.class)

@@ -1,7 +1,7 @@
 package io.coordination.spring.work;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
-import static io.coordination.spring.work.Deployments.V2;
+import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +31,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** Tests which listeners get a message of a durable topic, when the versions of the application have other types. */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class MessageTypesTests {
 
     private static final String DURABLE = "coordination.messages.topics.orders.publish=durable";
@@ -92,13 +93,13 @@ class MessageTypesTests {
 
     @Test
     void typeWithoutListenerIsStillReadAsAnotherClassUnlessTypesAreStrict(CapturedOutput output) {
-        Instance released = deployments.start(List.of(Shipping.class));
+        Instance released = deployments.start(List.of(Shipping.class), V1);
         released.publish("orders", new Paid("1", 700));
         awaitIdle(released, "shipping");
         released.stop();
         assertThat(output).contains("also gets the messages of the type Paid");
 
-        Instance strict = deployments.start(List.of(Shipping.class), V2);
+        Instance strict = deployments.start(List.of(Shipping.class));
         strict.publish("orders", new Paid("2", 700));
 
         awaitIdle(strict, "shipping");
@@ -129,16 +130,16 @@ class MessageTypesTests {
 
     @Test
     void renamedClassWaitsForItsFormerNameAndThenWorksInBothDirections(CapturedOutput output) {
-        deployments.start(List.of(Shipping.class), V2).stop();
-        Instance forgetful = deployments.start(List.of(Renamed.class), V2);
+        deployments.start(List.of(Shipping.class)).stop();
+        Instance forgetful = deployments.start(List.of(Renamed.class));
         forgetful.publish("orders", new Placed("1", 700));
         eventually(() -> assertThat(output).contains("shipping is stuck", "@MessageType(formerNames = \"Placed\")"));
         forgetful.stop();
 
-        Instance corrected = deployments.start(List.of(RenamedWithFormerName.class), V2);
+        Instance corrected = deployments.start(List.of(RenamedWithFormerName.class));
         awaitIdle(corrected, "shipping");
         corrected.stop();
-        Instance old = deployments.start(List.of(Shipping.class), V2);
+        Instance old = deployments.start(List.of(Shipping.class));
         old.publish("orders", new RenamedWithFormerName.OrderPlaced("2", 700));
 
         awaitIdle(old, "shipping");
@@ -182,7 +183,7 @@ class MessageTypesTests {
 
     @Test
     void listenersOfAnOrdinaryTopicAreSelectedByName() {
-        Instance instance = deployments.start(List.of(Everything.class), V2);
+        Instance instance = deployments.start(List.of(Everything.class));
         Placed placed = new Placed("1", 700);
 
         for (Object payload : List.of(placed, new Delivered("1"), List.of(placed))) {
@@ -205,7 +206,7 @@ class MessageTypesTests {
     @Test
     void publisherWithoutTheSettingFollowsTheListenersOrWarns(CapturedOutput output) {
         deployments.start(List.of(Shipping.class)).stop();
-        Instance released = deployments.start(List.of());
+        Instance released = deployments.start(List.of(), V1);
         released.publish("orders", new Placed("lost", 700));
         eventually(() -> assertThat(output).contains("The topic \"orders\" is durable on other instances"));
         released.stop();
@@ -221,7 +222,7 @@ class MessageTypesTests {
         pool.setDataSource(deployments.jdbc.getDataSource());
         pool.setMaximumPoolSize(1);
         pool.setConnectionTimeout(5_000);
-        return followers.start(List.of(), V2, "coordination.node-id=web");
+        return followers.start(List.of(), "coordination.node-id=web");
     }
 
     private static void publishCommittedAndRolledBack(Instance instance) {
@@ -247,19 +248,19 @@ class MessageTypesTests {
 
         publishCommittedAndRolledBack(follower);
 
-        awaitIdle(deployments.start(List.of(Shipping.class), V2), "shipping");
+        awaitIdle(deployments.start(List.of(Shipping.class)), "shipping");
         assertThat(deployments.calls).containsExactly(new Placed("committed", 700));
     }
 
     @Test
     void retiringItsListenersMakesAFollowedTopicOrdinaryAgain() {
         deployments.start(List.of(Shipping.class)).stop();
-        Instance follower = deployments.start(List.of(), V2);
+        Instance follower = deployments.start(List.of());
         eventually(() -> assertThat(follower.bean(DurableListeners.class).retire("orders", "shipping"))
                 .isTrue());
         follower.stop();
 
-        deployments.start(List.of(), V2).publish("orders", new Placed("1", 700));
+        deployments.start(List.of()).publish("orders", new Placed("1", 700));
 
         assertThat(deployments.jdbc.queryForList("select id from coordination_outbox_log"))
                 .isEmpty();
@@ -272,7 +273,7 @@ class MessageTypesTests {
                 .forEach(table ->
                         deployments.jdbc.execute("alter table coordination_outbox" + table + " drop column headers"));
         String never = "coordination.jdbc.initialize-schema=never";
-        Instance instance = deployments.start(List.of(Shipping.class), never);
+        Instance instance = deployments.start(List.of(Shipping.class), never, V1);
 
         instance.publish("orders", new Placed("1", 700));
 
@@ -284,7 +285,8 @@ class MessageTypesTests {
         awaitIdle(instance, "shipping");
         assertThat(deployments.calls).containsExactly(new Placed("1", 700));
         assertThat(output).contains("stored without their type names");
-        assertThatThrownBy(() -> deployments.start(List.of(Shipping.class), never, "coordination.strict-types=true"))
+        assertThatThrownBy(
+                        () -> deployments.start(List.of(Shipping.class), never, V1, "coordination.strict-types=true"))
                 .hasStackTraceContaining("scripts for release 0.4");
     }
 }

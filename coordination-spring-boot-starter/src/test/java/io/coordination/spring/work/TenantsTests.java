@@ -1,6 +1,7 @@
 package io.coordination.spring.work;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
+import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +32,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,6 +52,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** Tests applications whose plain {@code DataSource} selects the schema or the database of a tenant. */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("integration")
 class TenantsTests {
 
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
@@ -207,7 +210,7 @@ class TenantsTests {
         DataSource tenant = newDatabase(server);
         // Copies of the tables would accept rows that no instance reads
         deployments = new Deployments(tenant);
-        deployments.start(List.of(Sales.class)).stop();
+        deployments.start(List.of(Sales.class), "coordination.on-demand=false").stop();
         deployments.jdbc.execute("create table entry (text varchar(40) primary key)");
         pool.setDataSource(newDatabase(server));
         deployments = new Deployments(new DelegatingDataSource(pool) {
@@ -279,13 +282,12 @@ class TenantsTests {
             context.registerBean(Sales.class);
         };
 
-        deployments.start(beans).stop();
+        deployments.start(beans, V1).stop();
 
         assertThat(output).contains("Define a ContextPropagator bean");
-        assertThatThrownBy(() -> deployments.start(beans, Deployments.V2))
-                .hasMessageContaining("Define a ContextPropagator bean");
+        assertThatThrownBy(() -> deployments.start(beans)).hasMessageContaining("Define a ContextPropagator bean");
         assertThat(deployments
-                        .start(beans.andThen(context -> context.registerBean(TenantPropagator.class)), Deployments.V2)
+                        .start(beans.andThen(context -> context.registerBean(TenantPropagator.class)))
                         .context()
                         .isRunning())
                 .isTrue();

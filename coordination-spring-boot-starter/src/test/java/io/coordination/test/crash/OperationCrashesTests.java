@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,7 @@ import org.springframework.transaction.support.TransactionTemplate;
             "coordination.operations.durable.lease=1h"
         })
 @WithOperationCrashes
+@Tag("integration")
 class OperationCrashesTests {
 
     private static final List<String> events = new CopyOnWriteArrayList<>();

@@ -8,11 +8,13 @@ import ch.qos.logback.core.read.ListAppender;
 import io.coordination.Mutant;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
+@Tag("integration")
 class CausalWalkTests {
 
     /**

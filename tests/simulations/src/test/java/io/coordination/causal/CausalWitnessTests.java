@@ -7,12 +7,14 @@ import io.coordination.causal.Instances.Instance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Scripted scenarios (witnesses) for rules that the random simulations ({@link CausalWalk}) exercise too rarely. Each
  * scenario fails without its rule and passes with it.
  */
+@Tag("integration")
 class CausalWitnessTests {
 
     private static final Duration PARTITION_DURATION = Duration.ofMillis(2_500);

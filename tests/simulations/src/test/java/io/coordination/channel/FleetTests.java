@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many discovered instances in virtual time. {@code -Dfleet.size=128} runs as many as the manual allows. */
+@Tag("integration")
 class FleetTests {
 
     /** Enough for the dialing to be paced. */

@@ -15,9 +15,11 @@ import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the lease store contract over links. */
+@Tag("integration")
 class LeaseStoreOverChannelsTests extends LeaseStoreContract {
 
     @Override

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs {@link DeadlockWalk}, a randomized simulation, with many seeds. {@code -Dwalk.seeds=N} sets the number of seeds,
  * and {@code -Dwalk.seed=N} runs a single seed.
  */
+@Tag("integration")
 class DeadlockWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 200);

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests instance discovery in virtual time. */
+@Tag("integration")
 class DiscoveryTests {
     private final SimulatedCluster cluster = new SimulatedCluster(1);
 

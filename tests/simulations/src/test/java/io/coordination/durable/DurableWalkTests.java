@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs {@link DurableWalk}, a randomized simulation, with many seeds. {@code -Dwalk.seeds=N} sets the number of seeds,
  * and {@code -Dwalk.seed=N} runs a single seed.
  */
+@Tag("integration")
 class DurableWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 150);

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests all features together. */
+@Tag("integration")
 class BoxOfficeSimulationTests {
 
     private static final long SEEDS = Long.getLong("walk.seeds", 40);

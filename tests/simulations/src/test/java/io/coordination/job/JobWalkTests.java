@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dwalk.seeds=N} sets the number of walks with the dense scenario, and {@code -Dwalk.years=N} the number of
  * simulated years. {@code -Dwalk.seed=N} runs one walk and prints its trace.
  */
+@Tag("integration")
 class JobWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 48);

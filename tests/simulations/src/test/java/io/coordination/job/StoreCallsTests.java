@@ -16,11 +16,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the store calls for jobs that are due at the same time on 20 instances. */
+@Tag("integration")
 class StoreCallsTests {
 
     private static final int INSTANCES = 20;

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  * Runs walks, the seeded random simulations of {@link JournalWalk}. {@code -Dwalk.seeds=N} sets the number of walks,
  * and {@code -Dwalk.seed=N} runs a single walk and prints its trace.
  */
+@Tag("integration")
 class JournalWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 100);

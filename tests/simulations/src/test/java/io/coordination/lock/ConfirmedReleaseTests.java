@@ -7,12 +7,14 @@ import io.coordination.test.FaultyStore.Fault;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
+@Tag("integration")
 class ConfirmedReleaseTests {
 
     private static final Resource SEAT = Resource.named("seat");

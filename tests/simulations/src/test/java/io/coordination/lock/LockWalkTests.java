@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * a rule is detected. {@code -Dwalk.seed=N} runs one seed and prints its trace; {@code -Dwalk.seeds=N} runs more seeds
  * than the default.
  */
+@Tag("integration")
 class LockWalkTests {
 
     /** At least three times the number of seeds needed to detect any mutation. */

@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests minimum hold times. {@link MinimumHoldMutationTests} depends on the descriptions of these assertions. */
 @Timeout(60)
+@Tag("integration")
 class MinimumHoldTests extends MinimumHoldFixture {
 
     @Test

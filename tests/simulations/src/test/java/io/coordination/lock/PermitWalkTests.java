@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs {@link PermitWalk}, a randomized simulation, to check the invariants of permits under faults. Also checks that
  * the simulation detects each mutation of the production code. {@code -Dwalk.seeds=N} runs more seeds than the default.
  */
+@Tag("integration")
 class PermitWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 300);

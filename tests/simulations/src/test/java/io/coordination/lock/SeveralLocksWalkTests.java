@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("integration")
 class SeveralLocksWalkTests {
 
     /** The minimum count of each event per 100 runs of the {@link SeveralLocksWalk} simulation. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("integration")
 class VoterWalkTests {
 
     private static final String LOST_UPDATE = "two writers.*|a stale read.*|a confirmed change is lost";

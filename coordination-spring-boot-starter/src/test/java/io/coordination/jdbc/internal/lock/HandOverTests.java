@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS", "REDIS_CLUSTER"})
 @Timeout(120)
+@Tag("integration")
 class HandOverTests {
 
     private static final Resource SEAT = Resource.of("sé:at€\uD83C\uDFAB", "1:2");

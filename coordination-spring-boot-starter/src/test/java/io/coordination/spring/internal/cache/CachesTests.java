@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -53,6 +54,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** Two instances on PostgreSQL. The cache advice of the first runs outside its transactions, and that of the second inside. */
 @Timeout(120)
+@Tag("integration")
 class CachesTests {
 
     private static final List<String> CACHES = List.of("map", "caffeine", "jcache", "ehcache", "aware", "redis");

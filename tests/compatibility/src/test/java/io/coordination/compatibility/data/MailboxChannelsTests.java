@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -22,6 +23,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * Verifies the names of the channels for mailbox packets, which the store does not persist. Instances of releases 0.2
  * and 0.3 send to these channels and listen on them.
  */
+@Tag("integration")
 class MailboxChannelsTests {
 
     private final List<String> received = new CopyOnWriteArrayList<>();

@@ -1,22 +1,27 @@
 package io.coordination.compatibility.data;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies that the current version can read the data that each release has stored, and acts on it. */
+@Tag("integration")
 class StoredDataTests {
 
-    static List<Arguments> cases() throws Exception {
+    /** The first test that needs a store creates it, so that a missing server skips only its own tests. */
+    private static final Map<Map.Entry<Format, StoreKind>, Store> STORES = new HashMap<>();
+
+    static List<Arguments> cases() {
         List<Arguments> cases = new ArrayList<>();
         for (Format format : Format.all()) {
             for (StoreKind kind : StoreKind.values()) {
-                Store store = kind.create();
-                store.load(format.sample(kind));
-                for (Sample sample : Sample.of(store, format)) {
-                    cases.add(Arguments.of(sample, format.writer(), kind, store));
+                for (Sample sample : Sample.of(kind, format)) {
+                    cases.add(Arguments.of(sample, format.writer(), kind, format));
                 }
             }
         }
@@ -25,7 +30,13 @@ class StoredDataTests {
 
     @ParameterizedTest(name = "{0} that {1} wrote in {2} is readable")
     @MethodSource("cases")
-    void releasedDataIsReadable(Sample sample, Build release, StoreKind kind, Store store) {
+    void releasedDataIsReadable(Sample sample, Build release, StoreKind kind, Format format) throws Exception {
+        Store store = STORES.get(Map.entry(format, kind));
+        if (store == null) {
+            store = kind.create();
+            store.load(format.sample(kind));
+            STORES.put(Map.entry(format, kind), store);
+        }
         try {
             Build.CURRENT.check(sample, store);
         } catch (Exception | AssertionError failure) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("integration")
 class CacheWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 300);

@@ -15,12 +15,14 @@ import io.coordination.lock.Resource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which locks can be acquired, and when, while voters or holders are down and after they have returned. */
+@Tag("integration")
 class PeerAvailabilityTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");

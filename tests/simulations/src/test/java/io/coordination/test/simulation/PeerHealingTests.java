@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that once faults of all kinds have stopped, every waiter is served within a known time bound. */
+@Tag("integration")
 class PeerHealingTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");

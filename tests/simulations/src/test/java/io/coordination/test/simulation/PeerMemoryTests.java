@@ -10,9 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.lock.Resource;
 import io.coordination.peer.PeerInternals;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that instances and voters eventually discard the state that they keep for each resource. */
+@Tag("integration")
 class PeerMemoryTests {
 
     /** A voter retains an unused record for at least this long, and at most twice as long. */

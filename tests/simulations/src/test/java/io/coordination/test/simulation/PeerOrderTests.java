@@ -10,12 +10,14 @@ import io.coordination.lock.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the order in which processes that wait for one resource are served. */
+@Tag("integration")
 class PeerOrderTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");

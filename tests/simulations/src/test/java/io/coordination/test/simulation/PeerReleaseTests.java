@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Verifies that once the store has responded to a release, an acquisition with zero wait on another instance succeeds.
  */
+@Tag("integration")
 class PeerReleaseTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");

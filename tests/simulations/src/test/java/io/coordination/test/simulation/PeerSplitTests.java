@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests split votes: several processes request a lock at the same time, and the voters receive the requests in
  * different orders.
  */
+@Tag("integration")
 class PeerSplitTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");

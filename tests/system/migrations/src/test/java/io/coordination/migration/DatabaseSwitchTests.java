@@ -117,10 +117,7 @@ class DatabaseSwitchTests {
         Database green = target.equals("schema") ? createSchemaBeside(blue) : createTables(server);
         try (HikariDataSource greenPool = pool(green.url());
                 ConfigurableApplicationContext context = Shop.start(
-                        blue,
-                        List.of(Shop.class, SwappablePool.class, Screens.class),
-                        "hide-pool=" + hidesPool,
-                        "coordination.defaults=v2")) {
+                        blue, List.of(Shop.class, SwappablePool.class, Screens.class), "hide-pool=" + hidesPool)) {
             Shop.useEveryFeature(context);
             sellAndAwait(context, "blue", 10);
 
@@ -170,8 +167,7 @@ class DatabaseSwitchTests {
                 ConfigurableApplicationContext context = Shop.start(
                         blue,
                         List.of(Shop.class, SwappablePool.class, Screens.class, Cashier.class),
-                        "hide-pool=true",
-                        "coordination.defaults=v2")) {
+                        "hide-pool=true")) {
             Shop.useEveryFeature(context);
             assertThat(context.getBean(Cashier.class).count()).isTrue();
             greenPool.setMaximumPoolSize(1);

@@ -29,6 +29,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.StringUtils;
 
 /** Verifies that each feature reports which table is missing, and which script creates it on this database. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -166,7 +167,9 @@ class MissingTablesTests {
         Database database = createDatabaseWithTables(Server.MARIADB, "shop_");
         database.jdbc().execute("drop table shop_job, shop_mailbox");
 
-        try (ConfigurableApplicationContext context = start(database, "shop_")) {
+        String[] properties =
+                StringUtils.addStringToArray(CUSTOM_TABLE_NAMES, "coordination.jdbc.require-tables=false");
+        try (ConfigurableApplicationContext context = Shop.start(database, List.of(Shop.class), properties)) {
             Object unused = context.getBean(ScheduledJobs.class).statuses();
             unused = catchThrowable(() -> context.getBean(TableMailbox.class).poll());
         }

@@ -31,7 +31,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.io.FileSystemResource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
-/** Generates the scripts of a future release that changes tables, and runs them on the tables of release 0.3. */
+/** Generates the scripts of a future release that changes tables, and runs them on the tables of earlier releases. */
 class TableChangesTests {
 
     private static final List<TableChange> CHANGES = new ArrayList<>(TableChange.ALL);
@@ -79,10 +79,21 @@ class TableChangesTests {
     @ParameterizedTest
     @EnumSource
     void everyFeatureWorksWithoutTheChanges(Server server) throws IOException {
-        Database database = Database.ofRelease("0.3", server);
+        assertEveryFeatureWorks(Database.ofRelease("0.3", server), "v1");
+    }
+
+    /** {@code ShippedScriptsTests} verifies that the script is the released one. */
+    @ParameterizedTest
+    @EnumSource
+    void everyFeatureWorksOnTheTablesOfRelease04(Server server) throws IOException {
+        assertEveryFeatureWorks(Database.ofRelease("0.4", server).runScript(server.releaseScript("0.4")), "v2");
+    }
+
+    private static void assertEveryFeatureWorks(Database database, String defaults) {
         List<String> released = database.describeSchema();
 
-        try (ConfigurableApplicationContext context = Shop.start(database, List.of(Shop.EarlyBean.class, Shop.class))) {
+        try (ConfigurableApplicationContext context =
+                Shop.start(database, List.of(Shop.EarlyBean.class, Shop.class), "coordination.defaults=" + defaults)) {
             Shop.useEveryFeature(context);
         }
 

@@ -31,7 +31,10 @@ class BrokerRelayTests {
     @Test
     void brokerRelayCannotSpanInstances() {
         assertThatThrownBy(() -> SpringApplication.run(
-                        RelayApplication.class, "--server.port=0", "--coordination.websocket.span-instances=true"))
+                        RelayApplication.class,
+                        "--server.port=0",
+                        "--coordination.store=local",
+                        "--coordination.websocket.span-instances=true"))
                 .rootCause()
                 .hasMessageContaining("relays to an external broker");
     }
@@ -39,7 +42,10 @@ class BrokerRelayTests {
     @Test
     void nothingIsLoadedWithoutBroker() {
         try (var app = SpringApplication.run(
-                Cluster.Plain.class, "--server.port=0", "--coordination.websocket.span-instances=true")) {
+                Cluster.Plain.class,
+                "--server.port=0",
+                "--coordination.store=local",
+                "--coordination.websocket.span-instances=true")) {
             assertThat(app.getBeanDefinitionNames()).noneMatch(name -> name.contains("Spanning"));
         }
     }

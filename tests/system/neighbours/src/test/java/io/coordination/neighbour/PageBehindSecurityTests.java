@@ -31,7 +31,11 @@ class PageBehindSecurityTests {
 
     private ConfigurableApplicationContext start(String... arguments) {
         var app = new SpringApplicationBuilder(Cluster.Plain.class)
-                .properties("server.port=0", "spring.security.user.name=ada", "spring.security.user.password=test")
+                .properties(
+                        "server.port=0",
+                        "coordination.store=local",
+                        "spring.security.user.name=ada",
+                        "spring.security.user.password=test")
                 .run(arguments);
         pageUri = URI.create("http://127.0.0.1:" + app.getEnvironment().getProperty("local.server.port")
                 + "/actuator/coordinationpage");

@@ -104,9 +104,9 @@ class ProblemDetailsTests {
             throws InterruptedException {
         ConfigurableApplicationContext shop = new SpringApplicationBuilder(Shop.class)
                 .web(type)
-                .properties("server.port=0", "coordination.store=local", "coordination.defaults=" + defaults)
+                .properties("server.port=0", "coordination.store=local")
                 .properties("spring.lifecycle.timeout-per-shutdown-phase=100ms")
-                .run();
+                .run("--coordination.defaults=" + defaults);
         shop.getBean(DistributedLockManager.class).acquire(Resource.named("secret-order"));
         shop.getBean(AtomicOperationExecutor.class).close();
         return shop;

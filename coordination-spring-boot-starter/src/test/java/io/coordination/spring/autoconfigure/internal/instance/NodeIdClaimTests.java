@@ -21,6 +21,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -28,6 +29,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+@Tag("integration")
 class NodeIdClaimTests {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final String OTHER_CLAIMANT = "0".repeat(32);
@@ -83,7 +85,10 @@ class NodeIdClaimTests {
         keepRegistered(host);
         ApplicationContextRunner application = LostWakeUpsTests.CONTEXT_RUNNER
                 .withConfiguration(AutoConfigurations.of(CoordinationDiscoveryAutoConfiguration.class))
-                .withPropertyValues("coordination.store=redis", "coordination.redis.prefix=" + prefix)
+                .withPropertyValues(
+                        "coordination.store=redis",
+                        "coordination.on-demand=false",
+                        "coordination.redis.prefix=" + prefix)
                 .withBean(
                         RedisConnectionFactory.class,
                         () -> new LettuceConnectionFactory(
