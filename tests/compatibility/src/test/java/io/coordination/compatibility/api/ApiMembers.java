@@ -1,6 +1,7 @@
 package io.coordination.compatibility.api;
 
 import com.sun.source.util.JavacTask;
+import io.coordination.Internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -55,6 +56,7 @@ final class ApiMembers {
         Set<Modifier> modifiers = element.getModifiers();
         return (modifiers.contains(Modifier.PUBLIC) || modifiers.contains(Modifier.PROTECTED))
                 && element.getKind() != ElementKind.RECORD_COMPONENT
+                && element.getAnnotation(Internal.class) == null
                 && !InternalTypes.appearIn(element + " " + element.asType());
     }
 

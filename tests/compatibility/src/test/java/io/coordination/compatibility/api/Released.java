@@ -40,6 +40,11 @@ record Released(String name) {
         return all().indexOf(this) == 0 ? PROGRAM_PACKAGE : PROGRAM_PACKAGE + ".since" + name.replace(".", "");
     }
 
+    /** Returns the values of {@code coordination.defaults} that a program of this release may have. */
+    List<String> setsOfDefaults() {
+        return Files.exists(FOLDER.resolve(name).resolve("description-v2.txt")) ? List.of("v1", "v2") : List.of("v1");
+    }
+
     List<Path> programSources() {
         return list(Path.of("src/test/java", programPackage().split("\\."))).stream()
                 .filter(Files::isRegularFile)

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
@@ -35,6 +36,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class ReleasedProgramTests {
 
     private static final String PROGRAM_PACKAGE_PREFIX = ReleasedProgramTests.class.getPackageName() + ".program.";
+    private static final String DEFAULTS_PROPERTY = "coordination.defaults";
 
     private static Map<Released, ReleasedCompilation> compilations;
 
@@ -54,17 +56,28 @@ class ReleasedProgramTests {
                 .isEmpty();
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("io.coordination.compatibility.api.Released#all")
-    void programRunsWithoutRecompilation(Released release) throws Exception {
+    static Stream<Arguments> releasesWithDefaults() {
+        return Released.all().stream()
+                .flatMap(release -> release.setsOfDefaults().stream().map(defaults -> Arguments.of(release, defaults)));
+    }
+
+    /** Each run has its own class loader, so Spring does not reuse the application context of another run. */
+    @ParameterizedTest(name = "{0} with the defaults {1}")
+    @MethodSource("releasesWithDefaults")
+    void programRunsWithoutRecompilation(Released release, String defaults) throws Exception {
         Path classes = compilations.get(release).classes();
         SummaryGeneratingListener summary = new SummaryGeneratingListener();
         Thread thread = Thread.currentThread();
         ClassLoader originalLoader = thread.getContextClassLoader();
         try (ProgramLoader program = new ProgramLoader(classes, originalLoader)) {
             thread.setContextClassLoader(program);
+            // A program that does not set the property must get v1
+            if (!defaults.equals("v1")) {
+                System.setProperty(DEFAULTS_PROPERTY, defaults);
+            }
             LauncherFactory.create().execute(discoveryRequest(release, classes, program), summary);
         } finally {
+            System.clearProperty(DEFAULTS_PROPERTY);
             thread.setContextClassLoader(originalLoader);
         }
         assertThat(summary.getSummary().getTestsFoundCount()).isPositive();

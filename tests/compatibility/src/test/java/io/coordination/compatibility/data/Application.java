@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -16,6 +17,7 @@ import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -54,10 +56,41 @@ final class Application {
                 .run(arguments);
     }
 
+    /**
+     * Starts an application of release 0.4 or later on the store of a sample.
+     *
+     * @param name a name that no other sample uses, because the samples share their store
+     * @param defaults the value of {@code coordination.defaults}
+     */
+    static ConfigurableApplicationContext start(
+            Product product, String name, String defaults, List<Class<?>> sources, String... arguments) {
+        Stream<String> common = Stream.of(
+                "--spring.application.name=" + name,
+                "--coordination.defaults=" + defaults,
+                "--coordination.node-id=box-a",
+                "--coordination.store=" + (product.connections() instanceof DataSource ? "jdbc" : "redis"));
+        return start(
+                sources,
+                Map.of("connections", connectionsFor(product)),
+                Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    /** An application stops its Redis connection factory when it closes, so it gets one of its own. */
+    private static Object connectionsFor(Product product) {
+        if (product.connections() instanceof LettuceConnectionFactory shared) {
+            LettuceConnectionFactory own = new LettuceConnectionFactory(shared.getStandaloneConfiguration());
+            own.start();
+            return own;
+        }
+        return product.connections();
+    }
+
     private static AutoConfigurations autoConfigurations() {
         ClassLoader build = Application.class.getClassLoader();
         Stream<Class<?>> starter = ImportCandidates.load(AutoConfiguration.class, build).getCandidates().stream()
                 .filter(name -> name.startsWith("io.coordination."))
+                // Only an import filter keeps this one out of an ordinary application
+                .filter(name -> !name.endsWith(".DisabledStarterAutoConfiguration"))
                 .map(name -> ClassUtils.resolveClassName(name, build));
         return AutoConfigurations.of(
                 Stream.concat(SPRING_BOOT.stream(), starter).toArray(Class<?>[]::new));

@@ -13,9 +13,10 @@ record Format(int version, Build writer) {
     static final Format FIRST = new Format(1, Build.released("0.1", ""));
     static final Format SECOND = new Format(2, Build.released("0.2", Build.APPLICATION));
     static final Format THIRD = new Format(3, Build.released("0.3", Build.APPLICATION));
+    static final Format FOURTH = new Format(4, Build.released("0.4", Build.APPLICATION));
 
     static List<Format> all() {
-        return List.of(FIRST, SECOND, THIRD);
+        return List.of(FIRST, SECOND, THIRD, FOURTH);
     }
 
     Path sample(StoreKind store) {

@@ -37,6 +37,8 @@ final class JobsSample {
     private static final String FINISHED = "Rechnungen für 界 ['Süd']";
     private static final String CRASHED = "settlement";
     private static final String RUNNING = "backup";
+    private static final String SKIPPING = "export";
+    private static final String ERROR = "Süd: 1 + 1\n= 100%";
 
     private static final JobCallResult SUCCESS = new JobCallResult.Ran(null);
 
@@ -96,6 +98,40 @@ final class JobsSample {
                     .isNotNull()
                     .extracting(JobRun::tick, JobRun::instance)
                     .containsExactly(missed("09:00", 1), "box-a");
+        }
+    }
+
+    /** A run succeeds, the next one fails, and a third one finds the lock busy. */
+    static void failAndSkip(Product product) throws Exception {
+        try (Instance instance = startAfterMissedTicks(product, SKIPPING, "10:30")) {
+            instance.begin();
+            instance.end(SUCCESS);
+            instance.begin();
+            instance.end(new JobCallResult.Ran(new IllegalStateException(ERROR)));
+            instance.jobs.runNow(SKIPPING);
+            instance.begin();
+            instance.end(JobCallResult.NotRun.LOCK_BUSY);
+        }
+    }
+
+    static void assertDetailsKept(Product product) throws Exception {
+        try (Instance instance = new Instance(product, "box-b", SKIPPING, "10:35")) {
+            assertThat(instance.jobs.statuses().get(0).recentSkip())
+                    .as("recent skip")
+                    .isNotNull()
+                    .extracting(JobRun::instance)
+                    .isEqualTo("box-a");
+            instance.jobs.runNow(SKIPPING);
+            instance.begin();
+            instance.end(SUCCESS);
+            assertThat(instance.history())
+                    .as("history")
+                    .extracting(JobRun::outcome, JobRun::message, JobRun::skip)
+                    .containsExactly(
+                            tuple(Outcome.SUCCEEDED, null, null),
+                            tuple(Outcome.SKIPPED, null, new JobRun.Skip(JobRun.SkipReason.LOCK_BUSY, 1)),
+                            tuple(Outcome.FAILED, ERROR, null),
+                            tuple(Outcome.SUCCEEDED, null, null));
         }
     }
 

@@ -17,6 +17,9 @@ import io.coordination.lock.Ticket;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Samples of locks that are held, contended or expired. */
 final class LockSamples {
@@ -46,6 +49,9 @@ final class LockSamples {
     private static final Ticket FIRST_TICKET = new Ticket(1_783_000_000_000_001L, BOX_A);
     private static final Ticket SECOND_TICKET = new Ticket(1_783_000_000_000_002L, BOX_B);
     private static final Ticket THIRD_TICKET = new Ticket(1_783_000_000_000_003L, BOX_B);
+
+    /** A time in the year 2096, in microseconds. */
+    private static final long FUTURE_TOKEN_BASE = 4_000_000_000_000_000L;
 
     private LockSamples() {}
 
@@ -79,6 +85,27 @@ final class LockSamples {
 
     private static BlockingLeaseStore otherApplicationLeases(Product product) throws Exception {
         return new Product(product.connections(), "bar für 'Gäste'").leases();
+    }
+
+    /** Redis deletes a released lock. Its token is ahead of the clock, as if the clock had been set back. */
+    static void releaseWithFutureToken(Product product) throws Exception {
+        Product kiosk = new Product(product.connections(), "kiosk");
+        BlockingLeaseStore leases = kiosk.leases();
+        StringRedisTemplate redis = new StringRedisTemplate((RedisConnectionFactory) product.connections());
+        String key = kiosk.prefix() + ":lock:7:expired:1";
+        hold(leases, EXPIRED);
+        redis.opsForHash().putAll(key, Map.of("base", String.valueOf(FUTURE_TOKEN_BASE - 1), "until", "1"));
+        assertThat(acquireGranted(leases, request(EXPIRED, SECOND_TICKET, UNEXPIRED_LEASE)))
+                .isEqualTo(FUTURE_TOKEN_BASE);
+        leases.release(EXPIRED, SECOND_TICKET);
+        assertThat(redis.hasKey(key)).as("the released lock is stored").isFalse();
+    }
+
+    static void assertTokenRises(Product product) throws Exception {
+        BlockingLeaseStore leases = new Product(product.connections(), "kiosk").leases();
+        assertThat(acquireGranted(leases, request(EXPIRED, THIRD_TICKET, UNEXPIRED_LEASE)))
+                .as("next token of a deleted lock")
+                .isGreaterThan(FUTURE_TOKEN_BASE);
     }
 
     static void queue(Product product) throws Exception {

@@ -85,7 +85,9 @@ final class OperationsSample {
 
     static void assertRecovered(Product product) throws Exception {
         JdbcTemplate jdbc = new JdbcTemplate(product.database());
-        String killed = jdbc.queryForObject("select id from coordination_operation_owner", String.class);
+        // The owners of other samples expire much earlier
+        String killed = jdbc.queryForObject(
+                "select id from coordination_operation_owner order by expires_at desc limit 1", String.class);
         Payments payments = new Payments();
         try (ConfigurableApplicationContext application = start(product, "box-a", "200ms", payments)) {
             assertStoredResult(application.getBean(Steps.class), payments);

@@ -13,6 +13,7 @@ import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** A sample of the durable messages of a terminated instance: one sent message and one unsent message. */
@@ -22,6 +23,8 @@ final class OutboxSample {
     private static final Body SENT = Body.of("{\"seat\":\"界 🔑\"}".getBytes(StandardCharsets.UTF_8));
     private static final Body UNSENT = Body.of(new byte[] {0, -1, '\\', '\n'});
     private static final MessageId ID = new MessageId(new ProcessId(BOX_A.nodeId(), BOX_A.incarnation() | 1L << 62), 7);
+
+    private static final Map<String, String> HEADERS = Map.of("tenant", "Süd 🔑", "empty", "");
 
     private OutboxSample() {}
 
@@ -49,6 +52,16 @@ final class OutboxSample {
         assertThat(outbox(product, "bar").first(BOX_A, 10))
                 .as("messages of another application")
                 .hasSize(1);
+    }
+
+    static void addWithHeaders(Product product) {
+        outbox(product, "kiosk").add(BOX_A, TOPIC, UNSENT, HEADERS);
+    }
+
+    static void assertHeadersKept(Product product) {
+        assertThat(outbox(product, "kiosk").first(BOX_A, 10))
+                .extracting(Outbox.Row::payload, Outbox.Row::headers)
+                .containsExactly(tuple(UNSENT, HEADERS));
     }
 
     static void handle(Product product) throws Exception {

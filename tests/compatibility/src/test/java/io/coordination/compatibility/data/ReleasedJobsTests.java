@@ -1,6 +1,7 @@
 package io.coordination.compatibility.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.coordination.Pause;
 import io.coordination.job.JobRun;
@@ -12,18 +13,22 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
@@ -70,15 +75,25 @@ class ReleasedJobsTests {
         assertThat(jobs.warning()).get().asString().contains("R__coordination_tables.sql");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "REDIS"})
-    void releasedAndCurrentInstancesShareTheirTicks(StoreKind kind) throws Exception {
+    static Stream<Arguments> releasesWithTicks() {
+        return Stream.of(
+                Arguments.of(Format.THIRD.writer(), "v1", "v1", StoreKind.POSTGRESQL),
+                Arguments.of(Format.THIRD.writer(), "v1", "v1", StoreKind.REDIS),
+                Arguments.of(Format.FOURTH.writer(), "v2", "v2", StoreKind.POSTGRESQL),
+                Arguments.of(Format.FOURTH.writer(), "v1", "v2", StoreKind.REDIS));
+    }
+
+    @ParameterizedTest(name = "{0} with {1} beside the current build with {2} in {3}")
+    @MethodSource("releasesWithTicks")
+    void releasedAndCurrentInstancesShareTheirTicks(
+            Build release, String releasedDefaults, String currentDefaults, StoreKind kind) throws Exception {
         Store store = kind.create();
-        store.createTables(Format.THIRD.writer());
+        store.createTables(release);
         Job releasedJob = new Job();
-        ConfigurableApplicationContext releasedInstance = start(Format.THIRD.writer(), store, releasedJob);
+        ConfigurableApplicationContext releasedInstance = start(release, store, releasedJob, releasedDefaults);
         await(() -> releasedJob.runs.get() > 0);
-        ScheduledJobs jobs = start(Build.CURRENT, store, new Job()).getBean(ScheduledJobs.class);
+        ScheduledJobs jobs =
+                start(Build.CURRENT, store, new Job(), currentDefaults).getBean(ScheduledJobs.class);
         Set<JobRun> runs = new HashSet<>();
         awaitRuns(jobs, runs, () -> true);
         int runsBefore = runs.size();
@@ -104,8 +119,8 @@ class ReleasedJobsTests {
         Store store = StoreKind.POSTGRESQL.create();
         store.createTables(Format.THIRD.writer());
         Job releasedJob = new Job();
-        start(Format.THIRD.writer(), store, releasedJob);
-        ScheduledJobs jobs = start(Build.CURRENT, store, new Job()).getBean(ScheduledJobs.class);
+        start(Format.THIRD.writer(), store, releasedJob, "v1");
+        ScheduledJobs jobs = start(Build.CURRENT, store, new Job(), "v1").getBean(ScheduledJobs.class);
 
         jobs.pause("invoices", "alice");
         int runs = releasedJob.runs.get();
@@ -114,6 +129,37 @@ class ReleasedJobsTests {
         assertThat(jobs.statuses().get(0).pause())
                 .extracting(Pause::by, Pause::isIgnored)
                 .containsExactly("alice", true);
+    }
+
+    @Test
+    void releasedInstanceObeysAndEndsPause() throws Exception {
+        Build release = Format.FOURTH.writer();
+        Store store = StoreKind.POSTGRESQL.create();
+        store.createTables(release);
+        Job job = new Job();
+        ScheduledJobs jobs = start(Build.CURRENT, store, job, "v2").getBean(ScheduledJobs.class);
+        jobs.pause("invoices", "alice");
+
+        Object releasedJobs = start(release, store, job, "v2")
+                .getBean(release.classLoader().loadClass(ScheduledJobs.class.getName()));
+        await(() -> {
+            Optional<?> status = ReflectionTestUtils.invokeMethod(releasedJobs, "status", "invoices");
+            return status.map(value -> ReflectionTestUtils.getField(value, "pause"))
+                    .isPresent();
+        });
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> ReflectionTestUtils.invokeMethod(releasedJobs, "runNow", "invoices"))
+                .withMessageContaining("paused");
+        assertThat(jobs.statuses().get(0).pause())
+                .extracting(Pause::by, Pause::isIgnored)
+                .containsExactly("alice", false);
+
+        int runs = job.runs.get();
+        ReflectionTestUtils.invokeMethod(releasedJobs, "resume", "invoices");
+
+        await(() -> job.runs.get() >= runs + 3);
+        assertThat(jobs.statuses().get(0).pause()).isNull();
     }
 
     /** Collects the runs of both instances until the condition is true. The history has only the latest runs. */
@@ -133,8 +179,8 @@ class ReleasedJobsTests {
     private ScheduledJobs assertRunsAlternate(Store store) throws Exception {
         Job releasedJob = new Job();
         Job currentJob = new Job();
-        start(released, store, releasedJob);
-        ScheduledJobs jobs = start(Build.CURRENT, store, currentJob).getBean(ScheduledJobs.class);
+        start(released, store, releasedJob, "v1");
+        ScheduledJobs jobs = start(Build.CURRENT, store, currentJob, "v1").getBean(ScheduledJobs.class);
 
         assertWaitsFor(releasedJob, currentJob);
         assertWaitsFor(currentJob, releasedJob);
@@ -162,9 +208,15 @@ class ReleasedJobsTests {
         Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(condition);
     }
 
-    private ConfigurableApplicationContext start(Build build, Store store, Job job) throws Exception {
+    private ConfigurableApplicationContext start(Build build, Store store, Job job, String defaults) throws Exception {
         ConfigurableApplicationContext application = (ConfigurableApplicationContext) build.call(
-                ScheduledInstance.class, "start", "box-" + applications.size(), store.connections(), job, job.calls);
+                ScheduledInstance.class,
+                "start",
+                "box-" + applications.size(),
+                store.connections(),
+                job,
+                job.calls,
+                defaults);
         applications.push(Objects.requireNonNull(application));
         return application;
     }

@@ -1,7 +1,9 @@
 package io.coordination.compatibility.data;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -14,15 +16,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("system")
 class ReleasedReadersTests {
 
-    static List<Arguments> cases() throws Exception {
+    /** The first test that needs a store creates it, so that a missing server skips only its own tests. */
+    private static final Map<Map.Entry<Format, StoreKind>, Store> STORES = new HashMap<>();
+
+    static List<Arguments> cases() {
         List<Arguments> cases = new ArrayList<>();
         for (Format format : Format.all()) {
             for (StoreKind kind : StoreKind.values()) {
-                Store store = kind.create();
-                store.createTables(format.writer());
-                store.createTables(Build.CURRENT);
-                for (Sample sample : Sample.of(store, format)) {
-                    cases.add(Arguments.of(sample, kind, format.writer(), store));
+                for (Sample sample : Sample.of(kind, format)) {
+                    cases.add(Arguments.of(sample, kind, format.writer(), format));
                 }
             }
         }
@@ -31,7 +33,14 @@ class ReleasedReadersTests {
 
     @ParameterizedTest(name = "{0} in {1} is readable by {2}")
     @MethodSource("cases")
-    void currentDataIsReadable(Sample sample, StoreKind kind, Build release, Store store) {
+    void currentDataIsReadable(Sample sample, StoreKind kind, Build release, Format format) throws Exception {
+        Store store = STORES.get(Map.entry(format, kind));
+        if (store == null) {
+            store = kind.create();
+            store.createTables(format.writer());
+            store.createTables(Build.CURRENT);
+            STORES.put(Map.entry(format, kind), store);
+        }
         try {
             Build.CURRENT.write(sample, store);
             release.check(sample, store);

@@ -45,23 +45,22 @@ class ReleasedWakeUpsTests {
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.coordination.lock");
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
-    ReleasedWakeUpsTests(Format format) {
+    ReleasedWakeUpsTests(Format format) throws Exception {
         released = format.writer();
         releaseHasQueue = format.version() >= 3;
-        database = DATABASES.computeIfAbsent(format, ReleasedWakeUpsTests::createDatabase);
+        database = databaseOf(format);
         new JdbcTemplate(database).update("delete from coordination_lock");
         log.start();
         logger.addAppender(log);
     }
 
-    private static DataSource createDatabase(Format format) {
-        try {
+    private static DataSource databaseOf(Format format) throws Exception {
+        if (!DATABASES.containsKey(format)) {
             Store store = StoreKind.POSTGRESQL.create();
             store.createTables(format.writer());
-            return (DataSource) store.connections();
-        } catch (Exception ex) {
-            throw new IllegalStateException("The database for release " + format.writer() + " was not created.", ex);
+            DATABASES.put(format, (DataSource) store.connections());
         }
+        return DATABASES.get(format);
     }
 
     @AfterEach

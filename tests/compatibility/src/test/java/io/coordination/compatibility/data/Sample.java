@@ -9,6 +9,9 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 /**
  * The data that one build stores and another build must be able to read. Both builds run this code, so it uses only the
  * API of the first release of its format.
+ *
+ * <p>The applications of format 3 have the defaults v1. Those of format 4 have v2, except that v1 reads {@link #TIMERS}
+ * and writes {@link #PAUSED_LISTENER}, as during a switch of the defaults.
  */
 enum Sample {
     LOCK("A lock", LockSamples::hold, LockSamples::assertHeld),
@@ -133,7 +136,81 @@ enum Sample {
             3,
             product -> OperationsSample.leaveBehind(product),
             product -> OperationsSample.assertRecovered(product),
-            DataSource.class);
+            DataSource.class),
+    TIMERS(
+            "A due and a pending timer",
+            4,
+            product -> TimersSample.set(product),
+            product -> TimersSample.assertFiredOrPending(product),
+            DataSource.class),
+    STATE_TIMEOUTS(
+            "A state with timeouts",
+            4,
+            product -> StateTimeoutsSample.reserve(product),
+            product -> StateTimeoutsSample.assertExpiredOrCancelled(product),
+            DataSource.class),
+    PAUSED_LISTENER(
+            "A paused listener",
+            4,
+            product -> PausedListenerSample.pause(product),
+            product -> PausedListenerSample.assertResumed(product),
+            DataSource.class),
+    PAUSED_JOB(
+            "A paused job",
+            4,
+            product -> PausedJobSample.pause(product),
+            product -> PausedJobSample.assertResumed(product),
+            DataSource.class,
+            RedisConnectionFactory.class),
+    JOB_DETAILS(
+            "A job with a skipped tick and an error message",
+            4,
+            product -> JobsSample.failAndSkip(product),
+            product -> JobsSample.assertDetailsKept(product),
+            DataSource.class,
+            RedisConnectionFactory.class),
+    FENCED_TRANSACTION(
+            "A token of a fenced transaction",
+            4,
+            product -> FencedTransactionSample.commit(product),
+            product -> FencedTransactionSample.assertOlderTokenIsRefused(product),
+            DataSource.class),
+    HEADERS(
+            "A backlog with headers and types",
+            4,
+            product -> HeadersSample.leaveBehind(product),
+            product -> HeadersSample.assertDelivered(product),
+            DataSource.class),
+    OUTBOX_HEADERS(
+            "A message with headers in the outbox",
+            4,
+            product -> OutboxSample.addWithHeaders(product),
+            product -> OutboxSample.assertHeadersKept(product),
+            DataSource.class),
+    NAMED_ARGUMENTS(
+            "A journal with named arguments",
+            4,
+            product -> NamedArgumentsSample.leaveBehind(product),
+            product -> NamedArgumentsSample.assertMatchedByName(product),
+            DataSource.class),
+    CRASHES(
+            "A message that has crashed its instances",
+            4,
+            product -> CrashesSample.crash(product),
+            product -> CrashesSample.assertGivenUp(product),
+            DataSource.class),
+    HIGHEST_TOKEN(
+            "The highest token of all locks",
+            4,
+            product -> LockSamples.releaseWithFutureToken(product),
+            product -> LockSamples.assertTokenRises(product),
+            RedisConnectionFactory.class),
+    RECENT_WRITES(
+            "A state with its recent writes",
+            4,
+            product -> StateSamples.writeTwice(product),
+            product -> StateSamples.assertRepeatedWriteIsRecognized(product),
+            RedisConnectionFactory.class);
 
     private final String description;
     private final int firstFormat;
@@ -169,10 +246,15 @@ enum Sample {
     }
 
     /** Returns the samples that the given store supports in the given format. */
-    static List<Sample> of(Store store, Format format) {
+    static List<Sample> of(StoreKind kind, Format format) {
+        Class<?> connections = switch (kind) {
+            case H2, POSTGRESQL, MARIADB -> DataSource.class;
+            case REDIS -> RedisConnectionFactory.class;
+            case DATA_DIRECTORY -> Path.class;
+        };
         return Stream.of(values())
                 .filter(sample -> sample.firstFormat <= format.version())
-                .filter(sample -> sample.stores.stream().anyMatch(type -> type.isInstance(store.connections())))
+                .filter(sample -> sample.stores.contains(connections))
                 .toList();
     }
 

@@ -19,7 +19,7 @@ class SampleWriter {
                     Files.createDirectories(file.getParent());
                     Store store = kind.create();
                     store.createTables(format.writer());
-                    for (Sample sample : Sample.of(store, format)) {
+                    for (Sample sample : Sample.of(kind, format)) {
                         format.writer().write(sample, store);
                     }
                     store.save(file, format.writer());

@@ -1,6 +1,7 @@
 package io.coordination.compatibility.data;
 
 import io.coordination.annotation.SchedulerLock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,18 +31,25 @@ class ScheduledInstance {
      *
      * @param connections the result of {@link Store#connections()}
      * @param calls counts the calls that the scheduler has completed, whether or not the job ran
+     * @param defaults the value of {@code coordination.defaults}; v1 for a release that lacks this property
      */
-    static ConfigurableApplicationContext start(String node, Object connections, Runnable work, AtomicInteger calls) {
+    static ConfigurableApplicationContext start(
+            String node, Object connections, Runnable work, AtomicInteger calls, String defaults) {
         TaskDecorator counting = call -> () -> {
             call.run();
             calls.incrementAndGet();
         };
+        List<String> arguments = new ArrayList<>(List.of(
+                "--spring.application.name=" + Build.APPLICATION,
+                "--coordination.node-id=" + node,
+                "--coordination.store=" + (connections instanceof DataSource ? "jdbc" : "redis")));
+        if (!defaults.equals("v1")) {
+            arguments.add("--coordination.defaults=" + defaults);
+        }
         return Application.start(
                 List.of(ScheduledInstance.class),
                 Map.of("connections", connections, "work", work, "counting", counting),
-                "--spring.application.name=" + Build.APPLICATION,
-                "--coordination.node-id=" + node,
-                "--coordination.store=" + (connections instanceof DataSource ? "jdbc" : "redis"));
+                arguments.toArray(String[]::new));
     }
 
     @Scheduled(fixedRate = PERIOD_MILLIS)

@@ -31,6 +31,7 @@ final class StateSamples {
     private static final String PENDING_KEY = "18";
     private static final String ABANDONED_KEY = "19";
 
+    private static final String REPEATED_KEY = "20";
     private static final long PAYMENT_TOKEN_BASE = 1_783_000_000_000_000L;
 
     private enum Order {
@@ -101,6 +102,34 @@ final class StateSamples {
         assertThat(after.version()).as("version").isEqualTo(2);
         // If the digests differ, each instance logs a warning about the other
         assertThat(after.definition()).as("digest of the definition").isEqualTo(before.definition());
+    }
+
+    static void writeTwice(Product product) throws Exception {
+        assertThat(replaceStamp(product, "", "first")).isTrue();
+        assertThat(replaceStamp(product, "first", "second")).isTrue();
+    }
+
+    /** A Redis client repeats a write whose reply was lost, and another instance may have written in between. */
+    static void assertRepeatedWriteIsRecognized(Product product) throws Exception {
+        assertThat(replaceStamp(product, "", "first"))
+                .as("the repeated write succeeds")
+                .isTrue();
+        assertThat(replaceStamp(product, "", "other"))
+                .as("an outdated write succeeds")
+                .isFalse();
+        assertThat(load(product, REPEATED_KEY).stamp()).isEqualTo("second");
+        assertThat(replaceStamp(product, "second", "third"))
+                .as("the next write succeeds")
+                .isTrue();
+    }
+
+    private static boolean replaceStamp(Product product, String expected, String stamp) throws Exception {
+        return product.states()
+                .replace(
+                        MACHINE_NAME,
+                        REPEATED_KEY,
+                        expected,
+                        new StoredState("PAID", 1, 0, "pay", stamp, "digest", null));
     }
 
     static void begin(Product product) throws Exception {

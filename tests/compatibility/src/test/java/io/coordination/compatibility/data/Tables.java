@@ -2,9 +2,6 @@ package io.coordination.compatibility.data;
 
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
-import io.coordination.jdbc.JdbcDurableStore;
-import io.coordination.jdbc.JobTable;
-import io.coordination.jdbc.JournalTable;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
@@ -13,10 +10,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -29,16 +29,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 record Tables(DataSource connections, String escapedCharacters) implements Store {
 
-    private static final List<String> SCRIPTS = List.of(
+    /** Releases 0.1 and 0.2 have only these scripts, and none with all tables. */
+    private static final List<String> FEATURE_SCRIPTS = List.of(
             LockTable.SCRIPT,
             StateTable.SCRIPT,
             FenceTable.SCRIPT,
             InboxTable.SCRIPT,
             OutboxTable.SCRIPT,
-            MailboxTable.SCRIPT,
-            JobTable.SCRIPT,
-            JdbcDurableStore.SCRIPT,
-            JournalTable.SCRIPT);
+            MailboxTable.SCRIPT);
+
     private static final Pattern CREATE_TABLE_PATTERN = Pattern.compile("create table if not exists (\\w+)");
     private static final String STATEMENT_END = ";\n";
 
@@ -67,9 +66,19 @@ record Tables(DataSource connections, String escapedCharacters) implements Store
         run(Files.readString(sample));
     }
 
-    private static String readScripts(Build build) throws Exception {
+    /** Returns the name of the database in the paths of the scripts, such as {@code postgresql}. */
+    static String vendorOf(DataSource database) throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            return connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private String readScripts(Build build) throws Exception {
+        String allTables = "io/coordination/jdbc/" + vendorOf(connections) + "/R__coordination_tables.sql";
+        List<String> scripts =
+                build.classLoader().getResource(allTables) == null ? FEATURE_SCRIPTS : List.of(allTables);
         StringBuilder sql = new StringBuilder();
-        for (String script : SCRIPTS) {
+        for (String script : scripts) {
             try (InputStream in = build.classLoader().getResourceAsStream(script)) {
                 // Earlier releases have fewer tables
                 if (in != null) {
@@ -80,9 +89,13 @@ record Tables(DataSource connections, String escapedCharacters) implements Store
         return sql.toString();
     }
 
-    private void run(String sql) {
-        for (String statement : sql.split(STATEMENT_END)) {
-            new JdbcTemplate(connections).execute(statement);
+    /** Uses one connection, because the scripts keep variables in their session. */
+    private void run(String script) throws SQLException {
+        try (Connection connection = connections.getConnection();
+                Statement statement = connection.createStatement()) {
+            for (String sql : script.split(STATEMENT_END)) {
+                statement.execute(sql);
+            }
         }
     }
 

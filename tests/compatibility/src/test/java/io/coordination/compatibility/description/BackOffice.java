@@ -10,7 +10,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** The part of an application that needs a database: jobs, a durable operation and a durable listener. */
+/** The part of an application that needs a database: jobs, a durable operation and durable listeners. */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
 class BackOffice {
@@ -29,6 +29,8 @@ class BackOffice {
     Clerk clerk() {
         return new Clerk();
     }
+
+    record Reservation(String seat) {}
 
     static class Clerk {
 
@@ -50,6 +52,10 @@ class BackOffice {
             closingTime.await();
         }
 
+        @Scheduled(cron = LEAP_DAY)
+        @SchedulerLock(name = "inventory")
+        void countTickets() {}
+
         void stopArchiving() {
             closingTime.countDown();
         }
@@ -61,6 +67,16 @@ class BackOffice {
 
         void cancel(String booking) {
             throw new IllegalStateException("The owner of the hall is not responding.");
+        }
+
+        @CausalListener(
+                topic = "expiry",
+                name = "seats",
+                oncePerApplication = true,
+                key = "#reservation.seat",
+                attempts = 1)
+        void freeSeat(Reservation reservation) {
+            throw new IllegalStateException("The seating plan is missing.");
         }
 
         @CausalListener(topic = "shipments", name = "labels", oncePerApplication = true, attempts = 1)

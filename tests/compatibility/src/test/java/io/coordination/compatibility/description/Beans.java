@@ -1,13 +1,16 @@
 package io.coordination.compatibility.description;
 
+import io.coordination.Internal;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
@@ -19,12 +22,12 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Describes the starter's beans that back off if the application defines a bean of the same name or type, regardless of
- * the configuration.
+ * the configuration, and the types that a running application can inject.
  */
 final class Beans {
 
     private static final String CONFIGURATION_CLASS_PATTERN = "classpath*:"
-            + ClassUtils.classPackageAsResourcePath(CoordinationAutoConfiguration.class) + "/*Configuration*.class";
+            + ClassUtils.classPackageAsResourcePath(CoordinationAutoConfiguration.class) + "/**/*Configuration*.class";
 
     private Beans() {}
 
@@ -38,6 +41,24 @@ final class Beans {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    static Stream<Fact> injectableIn(ApplicationContext application) {
+        String node = application.getEnvironment().getRequiredProperty("coordination.node-id");
+        return Arrays.stream(application.getBeanDefinitionNames())
+                .filter(name -> name.startsWith("coordination"))
+                .<Class<?>>map(application::getType)
+                .flatMap(
+                        type -> Stream.concat(Stream.of(type), ClassUtils.getAllInterfacesForClassAsSet(type).stream()))
+                .filter(Beans::isApi)
+                .map(type -> new Fact("bean " + type.getSimpleName(), "instance", node));
+    }
+
+    private static boolean isApi(Class<?> type) {
+        return type.getName().startsWith("io.coordination.")
+                && !type.getName().contains(".internal.")
+                && Modifier.isPublic(type.getModifiers())
+                && !type.getNestHost().isAnnotationPresent(Internal.class);
     }
 
     private static AnnotationMetadata readMetadata(MetadataReaderFactory readerFactory, Resource file) {

@@ -5,21 +5,30 @@ import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.StateManagers;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBroker;
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 
-/** An application with a broker, and with a state machine and a subscriber that both produce failures. */
+/** An application with a broker and a cache, and with a state machine and a subscriber that both produce failures. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration(excludeName = "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration")
 @EnableWebSocketMessageBroker
+@EnableCaching
 class BoxOffice implements WebSocketMessageBrokerConfigurer {
 
     @Override
     public void registerStompEndpoints(StompEndpointRegistry registry) {
         registry.addEndpoint("/stomp");
+    }
+
+    @Bean
+    CacheManager cacheManager() {
+        return new ConcurrentMapCacheManager("prices");
     }
 
     @Bean

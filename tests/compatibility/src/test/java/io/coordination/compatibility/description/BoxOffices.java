@@ -31,22 +31,26 @@ final class BoxOffices implements AutoCloseable {
     private final List<String> memberArguments = Stream.of("box-a", "box-b", "box-c")
             .map(node -> "--coordination.peers.members." + node + "=ws://localhost:" + ports.next())
             .toList();
-    private final ConfigurableApplicationContext idleInstance = startListedInstance(
-            WebApplicationType.NONE,
-            "--coordination.node-id=box-b",
-            "--coordination.election.groups.expiry.may-lead=false");
-    private final ConfigurableApplicationContext busyInstance = startListedInstance(
-            WebApplicationType.SERVLET,
-            "--coordination.node-id=box-a",
-            "--coordination.election.groups.expiry.may-lead=true");
+    private final SetOfDefaults defaults;
+    private final ConfigurableApplicationContext idleInstance;
+    private final ConfigurableApplicationContext busyInstance;
     private final ConfigurableApplicationContext otherDiscoveredInstance;
     private final ConfigurableApplicationContext discoveredInstance;
     private final List<Lease> permits;
     private final CountDownLatch closeLatch = new CountDownLatch(1);
-    private final Lease printer =
-            idleInstance.getBean(DistributedLockManager.class).acquire(PRINTER);
+    private final Lease printer;
 
-    BoxOffices() throws InterruptedException {
+    BoxOffices(SetOfDefaults defaults) throws InterruptedException {
+        this.defaults = defaults;
+        idleInstance = startListedInstance(
+                WebApplicationType.NONE,
+                "--coordination.node-id=box-b",
+                "--coordination.election.groups.expiry.may-lead=false");
+        busyInstance = startListedInstance(
+                WebApplicationType.SERVLET,
+                "--coordination.node-id=box-a",
+                "--coordination.election.groups.expiry.may-lead=true");
+        printer = idleInstance.getBean(DistributedLockManager.class).acquire(PRINTER);
         startDiscoveredInstance(
                         "copy-b",
                         applicationBuilder(WebApplicationType.NONE).sources(BackOffice.RemovedListeners.class))
@@ -78,20 +82,21 @@ final class BoxOffices implements AutoCloseable {
                         .toArray(String[]::new));
     }
 
-    private static ConfigurableApplicationContext startDiscoveredInstance(
-            String node, SpringApplicationBuilder application) {
+    private ConfigurableApplicationContext startDiscoveredInstance(String node, SpringApplicationBuilder application) {
         return application.run(
                 "--coordination.node-id=" + node,
                 "--coordination.store=jdbc",
                 "--coordination.peers.direct=false",
+                "--coordination.caches.names=prices",
                 "--coordination.messages.topics.shipments.publish=durable",
                 "--coordination.operations.durable.retry-backoff=15m",
-                "--spring.datasource.url=jdbc:h2:mem:copies;DB_CLOSE_DELAY=-1");
+                "--spring.datasource.url=jdbc:h2:mem:copies" + defaults + ";DB_CLOSE_DELAY=-1");
     }
 
-    private static SpringApplicationBuilder applicationBuilder(WebApplicationType type) {
+    private SpringApplicationBuilder applicationBuilder(WebApplicationType type) {
         return new SpringApplicationBuilder(BoxOffice.class)
                 .web(type)
+                .properties(defaults.properties)
                 .properties(
                         "spring.application.name=box-office",
                         "spring.main.banner-mode=off",
@@ -99,10 +104,12 @@ final class BoxOffices implements AutoCloseable {
                         "server.port=0",
                         "server.address=localhost",
                         "management.endpoints.web.exposure.include=coordination,coordinationpage,deadletters,health,lockrelease"
-                                + ",retirelistener,runjob,stuckoperations",
+                                + ",pausejob,pauselistener,retirelistener,runjob,stuckoperations",
                         "management.endpoint.health.show-details=always",
                         "management.endpoint.lockrelease.access=unrestricted",
                         "management.endpoint.deadletters.access=unrestricted",
+                        "management.endpoint.pausejob.access=unrestricted",
+                        "management.endpoint.pauselistener.access=unrestricted",
                         "management.endpoint.retirelistener.access=unrestricted",
                         "management.endpoint.runjob.access=unrestricted",
                         "management.endpoint.stuckoperations.access=unrestricted",
@@ -125,8 +132,11 @@ final class BoxOffices implements AutoCloseable {
                 .withLock(Resource.of("seat", "12"), LockOptions.defaults()));
         operations.submit(Operation.of("print", context -> "")
                 .withTimeout(null)
+                .withOptions(options -> options.withQueueTimeout(null))
                 .withLock(PRINTER, LockOptions.defaults().withWaitAtMost(Duration.ofHours(1))));
-        operations.submit(Operation.of("mail", context -> "").dependsOn("sell-12"));
+        operations.submit(Operation.of("mail", context -> "")
+                .withOptions(options -> options.withQueueTimeout(null))
+                .dependsOn("sell-12"));
         operations.submit(Operation.of("charge", context -> {
                     context.execute(Operation.of("reserve", nested -> "").withRollback(rollback -> {}));
                     throw new IllegalStateException("The card has expired.");

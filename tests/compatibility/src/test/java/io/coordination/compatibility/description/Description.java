@@ -27,7 +27,10 @@ final class Description {
         this.constantFacts = Stream.of(
                         Properties.facts(),
                         Defaults.facts(),
+                        Defaults.boundIn(discoveredInstance),
                         Beans.facts(),
+                        Beans.injectableIn(busyInstance),
+                        Beans.injectableIn(discoveredInstance),
                         BackOfficeWorkload.run(discoveredInstance).stream())
                 .flatMap(facts -> facts)
                 .collect(Collectors.toCollection(TreeSet::new));

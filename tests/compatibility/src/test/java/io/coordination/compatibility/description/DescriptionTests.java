@@ -10,8 +10,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 class DescriptionTests {
 
     /**
@@ -20,26 +24,30 @@ class DescriptionTests {
      */
     private static final String RELEASE_TO_RECORD = System.getProperty("record");
 
-    private static BoxOffices instances;
-    private static Description description;
+    private BoxOffices instances;
+    private Description description;
+
+    SetOfDefaults defaults() {
+        return SetOfDefaults.V1;
+    }
 
     @BeforeAll
-    static void start() throws InterruptedException {
-        instances = new BoxOffices();
+    void start() throws InterruptedException {
+        instances = new BoxOffices(defaults());
         description = new Description(instances);
     }
 
     @AfterAll
-    static void stop() {
+    void stop() {
         instances.close();
     }
 
     @Test
     void releasedBehaviorIsStillSupported() throws Exception {
         if (RELEASE_TO_RECORD != null) {
-            Release.write(RELEASE_TO_RECORD, awaitStableFacts());
+            Release.write(RELEASE_TO_RECORD, defaults(), awaitStableFacts());
         }
-        List<Release> releases = Release.all();
+        List<Release> releases = Release.all(defaults());
 
         assertThat(releases).isNotEmpty();
         SortedSet<Fact> current = new TreeSet<>();
@@ -60,7 +68,7 @@ class DescriptionTests {
      * Waits until the {@link Fact facts} stop changing, because members, elections and messages take a moment to report
      * their state.
      */
-    private static SortedSet<Fact> awaitStableFacts() {
+    private SortedSet<Fact> awaitStableFacts() {
         SortedSet<Fact> previousFacts = new TreeSet<>();
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofSeconds(5))
@@ -71,6 +79,8 @@ class DescriptionTests {
                     previousFacts.addAll(latest);
                     return isSame;
                 });
+        // Whether an election waits for its lock, and fails to get it, depends on timing
+        previousFacts.removeIf(fact -> fact.toString().matches(".* coordination\\.lock\\.wait\\b.* (election|failed)"));
         return previousFacts;
     }
 }

@@ -37,6 +37,7 @@ final class Endpoints {
                         parameters(),
                         Json.fields("endpoint coordination", get("/coordination")),
                         Json.fields("endpoint coordinationpage", fetchPage()),
+                        Json.fields("endpoint coordinationpage", search("12")),
                         Json.fields("health indicator coordination", get("/health/coordination")))
                 .flatMap(facts -> facts);
     }
@@ -59,6 +60,11 @@ final class Endpoints {
 
     private JsonNode fetchPage() {
         return fetchJson(restClient.get().uri("/coordinationpage?job=reminders").accept(MediaType.APPLICATION_JSON));
+    }
+
+    private JsonNode search(String text) {
+        return fetchJson(
+                restClient.get().uri("/coordinationpage?search=" + text).accept(MediaType.APPLICATION_JSON));
     }
 
     JsonNode get(String path) {

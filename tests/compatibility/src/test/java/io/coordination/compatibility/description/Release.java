@@ -16,16 +16,19 @@ import java.util.stream.Stream;
 record Release(String name, List<Fact> facts) {
 
     private static final Path FOLDER = Path.of("released");
-    private static final String FILE = "description.txt";
+    private static final List<String> WITHOUT_V2 = List.of("0.1", "0.2", "0.3");
 
-    static List<Release> all() throws IOException {
+    static List<Release> all(SetOfDefaults defaults) throws IOException {
         try (Stream<Path> folders = Files.list(FOLDER)) {
-            return folders.map(folder -> read(folder.getFileName().toString())).toList();
+            return folders.map(folder -> folder.getFileName().toString())
+                    .filter(name -> defaults == SetOfDefaults.V1 || !WITHOUT_V2.contains(name))
+                    .map(name -> read(name, defaults))
+                    .toList();
         }
     }
 
-    private static Release read(String name) {
-        try (Stream<String> lines = Files.lines(FOLDER.resolve(name).resolve(FILE))) {
+    private static Release read(String name, SetOfDefaults defaults) {
+        try (Stream<String> lines = Files.lines(FOLDER.resolve(name).resolve(defaults.file))) {
             return new Release(name, lines.map(Fact::parse).toList());
         } catch (IOException e) {
             throw new IllegalStateException(
@@ -33,9 +36,9 @@ record Release(String name, List<Fact> facts) {
         }
     }
 
-    static void write(String name, SortedSet<Fact> facts) throws IOException {
+    static void write(String name, SetOfDefaults defaults, SortedSet<Fact> facts) throws IOException {
         Files.write(
-                FOLDER.resolve(name).resolve(FILE),
+                FOLDER.resolve(name).resolve(defaults.file),
                 facts.stream().map(Fact::toString).toList());
     }
 
