@@ -53,7 +53,7 @@ class BankInstance {
         }
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (input.readLine() != null) {
-            // The lease is not bound to the thread, so only the fencing guard checks it before the commit
+            // The lease has no frame, so only its fencing token is checked before the commit
             try (Lease lease =
                     context.getBean(DistributedLockManager.class).acquireAll(List.of(account(0), account(1)))) {
                 bank.report("holds");

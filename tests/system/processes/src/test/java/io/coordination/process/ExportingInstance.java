@@ -49,7 +49,7 @@ class ExportingInstance {
         Resource lock = Resource.named("exports");
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (input.readLine() != null) {
-            // The lease is not bound to the thread, so only the fencing guard checks it before the commit
+            // The lease has no frame, so only its fencing token is checked before the commit
             try (Lease permit = locks.acquire(lock, locks.optionsFor(lock).withPermits(PERMITS))) {
                 jdbc.update(
                         "insert into paused values (?, ?)",

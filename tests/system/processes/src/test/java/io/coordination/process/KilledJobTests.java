@@ -93,13 +93,8 @@ class KilledJobTests {
     }
 
     private static void start(Applications cluster, Store store, String... nodes) throws IOException {
-        Map<String, Object> properties = new HashMap<>(Map.of(
-                "spring.datasource.url",
-                cluster.delayedUrl(),
-                "spring.task.scheduling.pool.size",
-                2,
-                "coordination.jdbc.initialize-schema",
-                "always"));
+        Map<String, Object> properties = new HashMap<>(
+                Map.of("spring.datasource.url", cluster.delayedUrl(), "coordination.jdbc.initialize-schema", "always"));
         if (store == Store.REDIS) {
             properties.put("coordination.store", "redis");
             properties.put("process.redis", RealRedis.connections().getPort());

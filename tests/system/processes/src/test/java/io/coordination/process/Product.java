@@ -43,6 +43,11 @@ record Product(String name, String classPath, String scripts, List<String> argum
         return !List.of("0.1", "0.2").contains(name);
     }
 
+    /** Whether this version has the defaults v2, fenced transactions, timers and coordinated caches. */
+    boolean isAtLeast04() {
+        return hasDurableWork() && !name.equals("0.3");
+    }
+
     void createTables(String url) {
         ResourceDatabasePopulator populator = new ResourceDatabasePopulator();
         // MariaDB executes some statements that look like comments

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces three instances of a release with the current build and back again, one at a time and under load.
  *
  * <p>Arguments: the folder of the released jars; the stores and {@linkplain LinkType link types} to test, or none for
- * all; and properties for the instances of the current build, such as {@code --coordination.store=local} to confirm
+ * all; {@code v1} for those defaults instead of v2; and properties for the instances of the current build, such as {@code --coordination.store=local} to confirm
  * that the checks detect violations.
  */
 final class RollingUpdate {
@@ -28,6 +28,12 @@ final class RollingUpdate {
             Kind.CHANGED, "change of the shared state");
 
     private static final int MAX_PRINTED = 10;
+
+    /** The defaults of all instances. */
+    private enum Defaults {
+        V1,
+        V2
+    }
 
     /**
      * The longest time for which one instance reported no successful work of one kind while an instance was being
@@ -71,6 +77,9 @@ final class RollingUpdate {
     /** Null if the release is too old for {@link DurableLoad}. */
     private final @Nullable DurableWork durableWork;
 
+    /** Null if the release is too old for {@link ShopLoad}. */
+    private final @Nullable ShopWork shopWork;
+
     private RollingUpdate(Cluster cluster, Product released, @Nullable LinkType linkType, PrintStream out) {
         this.out = out;
         this.cluster = cluster;
@@ -81,6 +90,7 @@ final class RollingUpdate {
         this.handledMessages = new HandledMessages(cluster);
         this.lossChecker = new MessageLossChecker(cluster);
         this.durableWork = released.hasDurableWork() ? new DurableWork(cluster) : null;
+        this.shopWork = released.isAtLeast04() ? new ShopWork(cluster) : null;
     }
 
     public static void main(String[] arguments) {
@@ -92,7 +102,9 @@ final class RollingUpdate {
                 options.stream().filter(argument -> !argument.startsWith("--")).toList();
         List<Store> stores = select(Store.values(), names);
         List<LinkType> linkTypes = select(LinkType.values(), names);
-        List<String> validNames = Stream.concat(Stream.of(Store.values()), Stream.of(LinkType.values()))
+        Defaults defaults = released.isAtLeast04() && !names.contains(name(Defaults.V1)) ? Defaults.V2 : Defaults.V1;
+        List<String> validNames = Stream.of(List.of(Store.values()), List.of(LinkType.values()), List.of(Defaults.V1))
+                .<Enum<?>>flatMap(List::stream)
                 .map(RollingUpdate::name)
                 .toList();
         if (!validNames.containsAll(names)) {
@@ -108,10 +120,10 @@ final class RollingUpdate {
         for (Store store : stores) {
             // Instances on a database or Redis discover each other, unless their release does not support that
             if (store == Store.PEERS || released.name().equals("0.1")) {
-                passed &= runAndCheck(released, current, store, null, out);
+                passed &= runAndCheck(released, current, defaults, store, null, out);
             } else {
                 for (LinkType linkType : linkTypes) {
-                    passed &= runAndCheck(released, current, store, linkType, out);
+                    passed &= runAndCheck(released, current, defaults, store, linkType, out);
                 }
             }
         }
@@ -130,9 +142,15 @@ final class RollingUpdate {
     }
 
     private static boolean runAndCheck(
-            Product released, Product current, Store store, @Nullable LinkType linkType, PrintStream out) {
-        String name = released.name() + "-" + name(store) + (linkType == null ? "" : "-" + name(linkType));
-        try (Cluster cluster = start("update-" + name, store, linkType, released)) {
+            Product released,
+            Product current,
+            Defaults defaults,
+            Store store,
+            @Nullable LinkType linkType,
+            PrintStream out) {
+        String name = released.name() + "-" + name(defaults) + "-" + name(store)
+                + (linkType == null ? "" : "-" + name(linkType));
+        try (Cluster cluster = start("update-" + name, store, linkType, released, defaults)) {
             RollingUpdate update = new RollingUpdate(cluster, released, linkType, out);
             boolean passed = true;
             for (Product next : List.of(current, released)) {
@@ -145,7 +163,8 @@ final class RollingUpdate {
         }
     }
 
-    private static Cluster start(String name, Store store, @Nullable LinkType linkType, Product released) {
+    private static Cluster start(
+            String name, Store store, @Nullable LinkType linkType, Product released, Defaults defaults) {
         List<String> arguments = new ArrayList<>(
                 List.of("--spring.application.name=update", "--coordination.jdbc.initialize-schema=always"));
         String sources = InboxListener.class.getName() + "," + StateLoad.class.getName();
@@ -153,6 +172,14 @@ final class RollingUpdate {
             sources += "," + DurableLoad.class.getName();
             arguments.addAll(DurableLoad.ARGUMENTS);
         }
+        if (released.isAtLeast04()) {
+            sources += "," + ShopLoad.class.getName();
+            arguments.addAll(ShopLoad.ARGUMENTS);
+            if (defaults == Defaults.V1) {
+                arguments.add(ShopLoad.FENCING_ARGUMENT);
+            }
+        }
+        arguments.add("--spring.profiles.active=" + name(defaults));
         arguments.add("--spring.main.sources=" + sources);
         if (linkType == null) {
             return new Cluster(name, 1, store, released, arguments.toArray(String[]::new));
@@ -187,6 +214,9 @@ final class RollingUpdate {
                     + (history.count(Kind.PUBLISH_REFUSED) - refusedBefore) + " refused";
             if (durableWork != null) {
                 details += "; " + durableWork.check(next);
+            }
+            if (shopWork != null) {
+                details += "; " + shopWork.check(next);
             }
         } catch (IllegalStateException failure) {
             cluster.checkHistory();
@@ -236,6 +266,10 @@ final class RollingUpdate {
             lossChecker.checkStopped(stopping);
         }
         awaitDiscoveredLinks();
+        if (shopWork != null) {
+            // With each mix of versions, because the next restart may clear the caches
+            shopWork.awaitProgress();
+        }
         return pauses;
     }
 

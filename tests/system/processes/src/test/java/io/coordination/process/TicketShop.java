@@ -83,7 +83,6 @@ final class TicketShop implements AutoCloseable {
                 "--payments.port=" + paymentsPort,
                 "--coordination.peers.enabled=false",
                 "--coordination.jdbc.initialize-schema=always",
-                "--coordination.operations.concurrency=64",
                 "--coordination.operations.durable.lease=" + LEASE,
                 "--coordination.operations.durable.maximum-retry-backoff=" + LEASE);
     }

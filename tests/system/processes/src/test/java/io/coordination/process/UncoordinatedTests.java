@@ -10,8 +10,12 @@ class UncoordinatedTests {
 
     @Test
     void violationsAreDetectedWithLocalStores() {
-        try (Cluster cluster =
-                new Cluster("uncoordinated", 1, "--coordination.store=local", "--process.guarded=false")) {
+        try (Cluster cluster = new Cluster(
+                "uncoordinated",
+                1,
+                "--coordination.store=local",
+                "--coordination.locks.fenced=false",
+                "--process.guarded=false")) {
             cluster.await("all expected violations are detected", () -> {
                 cluster.checkHistory();
                 String violations = cluster.history().violations().toString();

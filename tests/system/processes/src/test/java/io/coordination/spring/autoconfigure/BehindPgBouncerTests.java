@@ -13,20 +13,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.ApplicationContext;
 
 /** Tests locks and links behind PgBouncer in transaction mode, which drops PostgreSQL notifications. */
 class BehindPgBouncerTests {
+
+    private static final ApplicationContextRunner CONTEXT_RUNNER =
+            LostWakeUpsTests.CONTEXT_RUNNER.withPropertyValues("coordination.defaults=v2");
 
     @Test
     void waiterAcquiresAReleasedLock(@TempDir Path folder) throws IOException {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 PgBouncer bouncer = new PgBouncer(postgres.getPort(), folder.resolve("pgbouncer.ini"))) {
-            LostWakeUpsTests.assertWaiterAcquiresReleasedLock(LostWakeUpsTests.CONTEXT_RUNNER.withPropertyValues(
+            LostWakeUpsTests.assertWaiterAcquiresReleasedLock(CONTEXT_RUNNER.withPropertyValues(
                     "coordination.store=jdbc",
                     "coordination.jdbc.initialize-schema=always",
                     "spring.datasource.url=" + bouncer.url()));
@@ -37,7 +40,7 @@ class BehindPgBouncerTests {
     void instancesWithoutAPortLinkAndWakeEachOther(@TempDir Path folder) throws IOException {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 PgBouncer bouncer = new PgBouncer(postgres.getPort(), folder.resolve("pgbouncer.ini"))) {
-            ApplicationContextRunner direct = LostWakeUpsTests.CONTEXT_RUNNER
+            ApplicationContextRunner direct = CONTEXT_RUNNER
                     .withConfiguration(AutoConfigurations.of(CoordinationDiscoveryAutoConfiguration.class))
                     .withPropertyValues(
                             "coordination.store=jdbc",
@@ -47,8 +50,12 @@ class BehindPgBouncerTests {
             ApplicationContextRunner pooled =
                     direct.withPropertyValues("spring.datasource.url=" + bouncer.url() + "&prepareThreshold=0");
             direct.run(first -> pooled.run(second -> pooled.run(third -> {
-                for (ApplicationContext instance : List.of(first, second, third)) {
-                    eventually(() -> assertThat(instance.getBean(Channel.class).members())
+                // An instance starts its links when its channel is first requested
+                List<Channel> channels = Stream.of(first, second, third)
+                        .map(instance -> instance.getBean(Channel.class))
+                        .toList();
+                for (Channel channel : channels) {
+                    eventually(() -> assertThat(channel.members())
                             .filteredOn(member -> member.linked() != null)
                             .hasSize(2));
                 }
