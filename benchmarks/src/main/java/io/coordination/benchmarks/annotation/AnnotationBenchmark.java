@@ -40,7 +40,7 @@ public class AnnotationBenchmark {
     private @Nullable ConfigurableApplicationContext context;
     private Counter counter = new Counter();
     private DistributedLockManager locks = DistributedLockManager.inThisJvm();
-    private final LockOptions options = LockOptions.defaults();
+    private LockOptions options = LockOptions.defaults();
     private final Resource literal = Resource.named("literal");
     private final Order order = new Order(4711);
 
@@ -57,6 +57,7 @@ public class AnnotationBenchmark {
         counter = context.getBean(Counter.class);
         if (application == WithCoordination.class) {
             locks = context.getBean(DistributedLockManager.class);
+            options = locks.optionsFor(literal);
             Objects.requireNonNull(
                     context.getBean(MeterRegistry.class)
                             .find("coordination.lock.acquire")

@@ -82,7 +82,6 @@ final class Shops implements AutoCloseable {
                 "spring.application.name=shop",
                 "logging.level.root=off",
                 "spring.main.banner-mode=off",
-                "coordination.defaults=v2",
                 "coordination.node-id=shop-" + port,
                 "coordination.peers.address=" + Loopback.host(),
                 "coordination.peers.port=" + port,

@@ -35,7 +35,6 @@ final class JobCluster implements AutoCloseable {
         List<String> properties =
                 new ArrayList<>(servers.properties(store, Servers.DEFAULT_DELAY, "jobs", callCounter));
         properties.add("spring.application.name=jobs");
-        properties.add("coordination.peers.enabled=false");
         // Twenty full pools would exceed the server's connection limit
         properties.add("spring.datasource.hikari.minimum-idle=1");
         for (int i = 0; i < size; i++) {

@@ -171,9 +171,10 @@ public final class JobsSuite {
         page.addList(List.of(
                 "The servers are the same as in [stores](stores.md): each response takes "
                         + Servers.DEFAULT_DELAY.toMillis() + " ms, and PostgreSQL flushes each commit.",
-                instances + " Spring Boot applications run in one JVM, with `coordination.peers.enabled:"
-                        + " false`. Each has all jobs and uses Spring's scheduler with the stated number"
-                        + " of threads. The default is one thread.",
+                instances
+                        + " Spring Boot applications run in one JVM. Each has all jobs, and Spring's scheduler has the"
+                        + " stated number of threads. The default is one thread. ShedLock's jobs run on those threads."
+                        + " With the defaults v2, the starter gives each run a thread of its own.",
                 "The " + jobs + " jobs are beans with `@Scheduled` and `@SchedulerLock(name = \"job\", key ="
                         + " \"target.name\")`. All have the same cron expression, with a tick every "
                         + PERIOD.toSeconds()

@@ -12,8 +12,6 @@ import java.util.List;
 final class CrashBenchmark {
 
     private static final int GOAL_SECONDS = 15;
-    private static final int DEFAULT_CONCURRENCY = 1;
-    private static final int TYPICAL_CONCURRENCY = 32;
 
     /** The time between two renewals of the default lease. */
     private static final long RENEWAL_MILLIS = 1_000;
@@ -30,8 +28,8 @@ final class CrashBenchmark {
         List<Double> withoutLock = new ArrayList<>();
         List<Double> withLock = new ArrayList<>();
         // Both applications are mostly idle, so they can be measured concurrently
-        try (Survivor survivorWithoutLock = new Survivor(servers, "takeover", DEFAULT_CONCURRENCY);
-                Survivor survivorWithLock = new Survivor(servers, "takeover_lock", DEFAULT_CONCURRENCY)) {
+        try (Survivor survivorWithoutLock = new Survivor(servers, "takeover");
+                Survivor survivorWithLock = new Survivor(servers, "takeover_lock")) {
             for (int round = 0; round < rounds; round++) {
                 // Each round kills the process at a different point between two lease renewals
                 long pause = RENEWAL_MILLIS * round / rounds;
@@ -69,29 +67,25 @@ final class CrashBenchmark {
                 "Recovery of many open operations",
                 List.of(
                         "operations",
-                        "`concurrency`",
                         "from the kill, s",
                         "from the first rollback, s",
                         "rollbacks per second",
                         "repeated rollbacks"),
-                List.of(
-                        measureBacklog(1_000, DEFAULT_CONCURRENCY),
-                        measureBacklog(1_000, TYPICAL_CONCURRENCY),
-                        measureBacklog(10_000, TYPICAL_CONCURRENCY)));
+                List.of(measureBacklog(1_000), measureBacklog(10_000)));
+
         page.addParagraph(
-                "A process opens asynchronous operations that commit a sale and never complete. Then it is killed. Each rollback inserts a refund in a transaction, and both times end at the last of those commits. The survivor has the default settings, except for `coordination.operations.concurrency`. Each row is measured once. The run fails unless each sale has a refund.");
+                "A process opens asynchronous operations that commit a sale and never complete. Then it is killed. Each rollback inserts a refund in a transaction, and both times end at the last of those commits. The survivor has the default settings. Each row is measured once. The run fails unless each sale has a refund.");
     }
 
-    private List<String> measureBacklog(int operations, int concurrency) throws IOException, InterruptedException {
-        try (Survivor survivor = new Survivor(servers, "backlog_" + operations + "_" + concurrency, concurrency)) {
+    private List<String> measureBacklog(int operations) throws IOException, InterruptedException {
+        try (Survivor survivor = new Survivor(servers, "backlog_" + operations)) {
             survivor.startVictim(Victim.Method.WITHOUT_LOCK, operations);
             survivor.killVictim();
             Survivor.Recovery recovery = survivor.awaitRecovery();
-            System.out.println(operations + " open operations, concurrency " + concurrency + ": " + recovery);
+            System.out.println(operations + " open operations: " + recovery);
             double seconds = recovery.secondsToLastCommit() - recovery.secondsToFirstBegin();
             return List.of(
                     Spread.formatNumber(operations),
-                    Integer.toString(concurrency),
                     Spread.formatNumber(recovery.secondsToLastCommit()),
                     Spread.formatNumber(seconds),
                     Spread.formatNumber(operations / seconds),

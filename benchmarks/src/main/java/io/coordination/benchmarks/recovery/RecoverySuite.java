@@ -105,9 +105,7 @@ public final class RecoverySuite {
                         "The servers are those of [stores](stores.md): each response takes "
                                 + Servers.DEFAULT_DELAY.toMillis() + " ms, and the databases flush each commit.",
                         "The rows of a table take turns in one Spring Boot application, with the same pool and tables. Each thread sells to its own account, and waits for each result. The run fails unless each call has made exactly one sale, and none was refunded.",
-                        "**`durable`** is `@AtomicOperation(durable = true, rollback = ...)` on the `@Transactional` method. It has `store: jdbc`, `coordination.operations.concurrency: "
-                                + Shop.CONCURRENCY
-                                + "`, and otherwise the default settings. With an `id` it also keeps each result, as DBOS does.",
+                        "**`durable`** is `@AtomicOperation(durable = true, rollback = ...)` on the `@Transactional` method. It has `store: jdbc`, and otherwise the default settings. With an `id` it also keeps each result, as DBOS does.",
                         "Each contender is warmed up until the JIT compiler is idle, for at most 45 s.",
                         "The starter opens its usual connections in addition to the pool, so the"
                                 + " competing libraries get a second pool of the same size for their own"

@@ -24,9 +24,6 @@ final class Shop implements AutoCloseable {
 
     static final int MAXIMUM_THREADS = 100;
 
-    /** One more than the number of threads, because one execution slot is reserved for critical operations. */
-    static final int CONCURRENCY = MAXIMUM_THREADS + 1;
-
     /**
      * The time allowed for the starter to close finished operations in the background. Those commits must be counted,
      * and must not slow the next trial.
@@ -46,7 +43,6 @@ final class Shop implements AutoCloseable {
         List<String> properties = new ArrayList<>(servers.properties(store, Servers.DEFAULT_DELAY, "shop_" + poolSize));
         properties.add("spring.application.name=shop");
         properties.add("spring.datasource.hikari.maximum-pool-size=" + poolSize);
-        properties.add("coordination.operations.concurrency=" + CONCURRENCY);
         List<Class<?>> beans = new ArrayList<>(List.of(Ledger.class, Sales.class));
         boolean hasCompetitors = implementations.stream().anyMatch(Implementation::isCompetitor);
         if (hasCompetitors) {

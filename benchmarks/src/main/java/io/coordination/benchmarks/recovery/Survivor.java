@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Survivor implements AutoCloseable {
 
-    private static final String CONCURRENCY_PROPERTY = "coordination.operations.concurrency=";
-
     /** The result of one recovery. Times are measured from the kill. */
     record Recovery(double secondsToFirstBegin, double secondsToLastCommit, int repeatedRollbacks) {}
 
@@ -29,12 +27,10 @@ final class Survivor implements AutoCloseable {
     private int openOperations;
     private long killedAt;
 
-    Survivor(Servers servers, String database, int concurrency) throws IOException {
+    Survivor(Servers servers, String database) throws IOException {
         properties = new ArrayList<>(servers.properties(Store.POSTGRESQL, Servers.DEFAULT_DELAY, database));
         properties.add("spring.application.name=" + database);
-        List<String> survivorProperties = new ArrayList<>(properties);
-        survivorProperties.add(CONCURRENCY_PROPERTY + concurrency);
-        instance = Victim.start(survivorProperties);
+        instance = Victim.start(properties);
         ledger = instance.bean(Ledger.class);
         ledger.createTables(1);
     }
@@ -45,7 +41,7 @@ final class Survivor implements AutoCloseable {
                 new ArrayList<>(List.of(method.name(), Long.toString(refundedCount), Integer.toString(operations)));
         arguments.addAll(properties);
         // One execution slot is reserved for critical operations
-        arguments.add(CONCURRENCY_PROPERTY + (operations + 1));
+        arguments.add("coordination.operations.concurrency=" + (operations + 1));
         arguments.add("coordination.node-id=victim-" + refundedCount);
         // The victim's speed is not measured, and this option shortens its startup
         victim = new ChildProcess(List.of("-XX:TieredStopAtLevel=1"), Victim.class, arguments);

@@ -12,14 +12,20 @@ import java.util.stream.Stream;
 enum Setup {
     BARE("without locks", BareApplication.class, ""),
     SHEDLOCK("ShedLock", ShedLockApplication.class, "shedlock-(core|spring|provider-jdbc-template|sql-support)"),
-    V2("this starter, v2", LockedApplication.class, Setup.STARTER, "coordination.defaults=v2"),
+    V2("this starter, v2", LockedApplication.class, Setup.STARTER),
     V1_WITHOUT_LINKS(
             "this starter, v1 without links",
             LockedApplication.class,
             Setup.STARTER,
+            "coordination.defaults=v1",
             "coordination.store=jdbc",
             "coordination.peers.enabled=false"),
-    V1("this starter, v1", LockedApplication.class, Setup.STARTER, "coordination.store=jdbc");
+    V1(
+            "this starter, v1",
+            LockedApplication.class,
+            Setup.STARTER,
+            "coordination.defaults=v1",
+            "coordination.store=jdbc");
 
     private static final String STARTER = "coordination-(core|spring-boot-starter)|spring-messaging|tls-channel";
 

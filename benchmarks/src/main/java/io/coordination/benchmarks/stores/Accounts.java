@@ -6,7 +6,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * A bean that runs the same transaction without a lock, with a lock and with a fenced lock. Spring proxies it, so it
+ * A bean that runs the same transaction without a lock, with a lock and with an unfenced lock. Spring proxies it, so it
  * must not be final.
  */
 class Accounts {
@@ -38,8 +38,8 @@ class Accounts {
     }
 
     @Transactional
-    @WithLock(name = "account", key = "#id", fenced = true)
-    public void depositWithFencedLock(int id) {
+    @WithLock(name = "unfenced-account", key = "#id", fenced = false)
+    public void depositWithUnfencedLock(int id) {
         readAndUpdate(id);
     }
 

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Measures what {@code fenced = true} adds to a short transaction under a lock. */
+/** Measures what fencing adds to a short transaction under a lock. */
 final class FencingMeasurement implements Measurement {
 
     private static final int THREADS = 100;
     private static final int WARM_UP_ITERATIONS = 10;
     private static final int ITERATIONS = 3;
-    private static final String UNFENCED_LABEL = "`@WithLock`";
-    private static final String FENCED_LABEL = "**`@WithLock(fenced = true)`**";
+    private static final String UNFENCED_LABEL = "`@WithLock(fenced = false)`";
+    private static final String FENCED_LABEL = "**`@WithLock`**";
 
     private final Servers servers;
     private final Set<Store> stores;
@@ -52,8 +52,8 @@ final class FencingMeasurement implements Measurement {
                     .bean(Accounts.class);
             accounts.create(THREADS);
             Map<String, Load> loads = new LinkedHashMap<>();
-            loads.put(UNFENCED_LABEL, new Load(THREADS, id -> () -> accounts.depositWithLock(id)));
-            loads.put(FENCED_LABEL, new Load(THREADS, id -> () -> accounts.depositWithFencedLock(id)));
+            loads.put(UNFENCED_LABEL, new Load(THREADS, id -> () -> accounts.depositWithUnfencedLock(id)));
+            loads.put(FENCED_LABEL, new Load(THREADS, id -> () -> accounts.depositWithLock(id)));
             for (Load load : loads.values()) {
                 schedule.warmUp(load, WARM_UP_ITERATIONS);
             }

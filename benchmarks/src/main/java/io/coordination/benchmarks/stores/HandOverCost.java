@@ -4,7 +4,6 @@ import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +70,7 @@ final class HandOverCost implements Measurement {
                     .toList();
             Load load = new Load(count, thread -> {
                 DistributedLockManager locks = started.get(thread).locks();
-                return () -> locks.run(LOCK, LockOptions.defaults(), lease -> Thread.sleep(HOLD_TIME.toMillis()));
+                return () -> locks.run(LOCK, lease -> Thread.sleep(HOLD_TIME.toMillis()));
             });
             schedule.warmUp(load, WARM_UP_ITERATIONS);
             List<Double> values = new ArrayList<>();

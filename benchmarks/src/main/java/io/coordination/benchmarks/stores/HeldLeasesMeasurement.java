@@ -26,7 +26,7 @@ final class HeldLeasesMeasurement implements Measurement {
     private final Set<Store> stores;
     private final int count;
     private final Duration holdTime;
-    private final LockOptions options;
+    private final Duration leaseTime;
 
     /**
      * An iteration shorter than a second scales down the lease count and the durations by the same factor, so that the
@@ -38,9 +38,8 @@ final class HeldLeasesMeasurement implements Measurement {
         this.stores = stores;
         this.count = 100 * millis;
         this.holdTime = Duration.ofMillis(35L * millis);
-        this.options = LockOptions.defaults()
-                .withLease(Duration.ofMillis(30L * millis))
-                .withMaximumHold(Duration.ofDays(1));
+        // The default lease of v2
+        this.leaseTime = Duration.ofMillis(10L * millis);
     }
 
     private record Result(int granted, double secondsToAcquire, long lost) {}
@@ -67,7 +66,7 @@ final class HeldLeasesMeasurement implements Measurement {
         page.addParagraph("The instance requests " + formatCount(BATCH_SIZE)
                 + " leases at a time, and stops if one is refused. It then holds all of them for "
                 + Spread.formatNumber(holdTime.toMillis() / 1e3) + " s. Each lease lasts "
-                + Spread.formatNumber(options.lease().toMillis() / 1e3)
+                + Spread.formatNumber(leaseTime.toMillis() / 1e3)
                 + " s without a renewal. This is measured once.");
     }
 
@@ -88,6 +87,8 @@ final class HeldLeasesMeasurement implements Measurement {
     }
 
     private List<Lease> acquire(DistributedLockManager locks) {
+        LockOptions options =
+                locks.optionsFor(Resource.named("held")).withLease(leaseTime).withMaximumHold(Duration.ofDays(1));
         List<Lease> leases = new ArrayList<>();
         for (int first = 0; first < count; first += BATCH_SIZE) {
             List<CompletableFuture<Lease>> batch = IntStream.range(first, Math.min(first + BATCH_SIZE, count))

@@ -121,7 +121,7 @@ public final class PermitsSuite {
         DistributedLockManager locks = instance.locks();
         return scenario -> {
             Resource lock = Resource.of("benchmark", scenario.name());
-            LockOptions options = LockOptions.defaults().withPermits(scenario.permits);
+            LockOptions options = locks.optionsFor(lock).withPermits(scenario.permits);
             return () -> locks.run(lock, options, lease -> scenario.simulateWork());
         };
     }

@@ -2,7 +2,6 @@ package io.coordination.benchmarks.stores;
 
 import io.coordination.benchmarks.report.Cost;
 import io.coordination.benchmarks.report.Heap;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -18,9 +17,6 @@ public final class StoreGrowth {
 
     private static final Duration TRIAL_DURATION = Duration.ofSeconds(2);
 
-    /** Disables the links between instances, which would cost more than the locks being measured. */
-    private static final String NO_LINKS = "coordination.peers.enabled=false";
-
     private StoreGrowth() {}
 
     /**
@@ -30,7 +26,7 @@ public final class StoreGrowth {
     public static Cost measureWithRows(int count) throws Exception {
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
-            Instance instance = instances.start(properties(servers, Store.POSTGRESQL, NO_LINKS));
+            Instance instance = instances.start(servers.properties(Store.POSTGRESQL, Duration.ZERO));
             Locker locker = Locker.forStarter(instance);
             locker.acquireAndRelease("first");
             JdbcTemplate jdbc = instance.bean(JdbcTemplate.class);
@@ -59,7 +55,7 @@ public final class StoreGrowth {
     public static Cost measureWithInstances(int count, int lockNameCount) throws Exception {
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
-            List<String> properties = properties(servers, Store.REDIS, NO_LINKS);
+            List<String> properties = servers.properties(Store.REDIS, Duration.ZERO);
             long before = Heap.usedBytes();
             List<Locker> lockers = Stream.generate(() -> Locker.forStarter(instances.start(properties)))
                     .limit(count)
@@ -67,11 +63,6 @@ public final class StoreGrowth {
             return new Cost(
                     measureMicrosPerLock(lockers, lockNameCount), (double) Heap.growthSince(before, instances) / count);
         }
-    }
-
-    private static List<String> properties(Servers servers, Store store, String... extraProperties) throws IOException {
-        return Stream.concat(servers.properties(store, Duration.ZERO).stream(), Stream.of(extraProperties))
-                .toList();
     }
 
     private static double measureMicrosPerLock(List<Locker> lockers, int lockNameCount) throws InterruptedException {
