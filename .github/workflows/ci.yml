@@ -14,6 +14,10 @@ concurrency:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [jdk25, verify, servers, applications, boot3]
     runs-on: ubuntu-24.04
     # .ci/run installs Debian's packages. The init process reaps the processes that tests kill.
     container:
@@ -36,13 +40,13 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: /root/.m2/repository
-          key: maven-${{ hashFiles('**/pom.xml') }}
-          restore-keys: maven-
-      - run: .ci/run
+          key: maven-${{ matrix.stage }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ matrix.stage }}-
+      - run: .ci/run ${{ matrix.stage }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.stage }}
           path: |
             **/target/surefire-reports
             **/target/processes
