@@ -94,7 +94,7 @@ class OptionalLibrariesTests {
     @Test
     @Tag("system")
     void startsWithoutJdbcJacksonReactorAndRelatedLibraries() throws Exception {
-        assertThat(runWithoutLibraries(List.of(JDBC, VALIDATION, JACKSON, CONTEXT_PROPAGATION, REACTOR)))
+        assertThat(runWithoutLibraries(List.of(JDBC, VALIDATION, JACKSON, CONTEXT_PROPAGATION, REACTOR, ADAPTERS)))
                 .contains("coordinationEndpoint", "coordinationLockMeters")
                 .doesNotContain(
                         "coordinationJdbcFencingGuard",

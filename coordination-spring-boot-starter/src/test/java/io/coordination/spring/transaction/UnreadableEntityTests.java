@@ -53,7 +53,9 @@ class UnreadableEntityTests {
             value = {"POSTGRESQL", "MARIADB", "MYSQL"},
             embeddedOnly = "POSTGRESQL")
     void resultClassWithoutATableAndOpenStreamDoNotFailTheCaller(Server server) {
-        try (Shop shop = start(server.createDatabase())) {
+        // A fence locks its row in the caller's transaction, which MySQL refuses while a stream is open
+        String fenced = "coordination.locks.fenced=" + (server != Server.MYSQL);
+        try (Shop shop = Shop.start(server.createDatabase(), Access.JPA, List.of(Locks.class), fenced)) {
             List<Long> ids = List.of(shop.createAccount(), shop.createAccount(), shop.createAccount());
             Locks locks = shop.bean(Locks.class);
 
