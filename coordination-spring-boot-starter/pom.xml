@@ -24,6 +24,8 @@
     <properties>
         <!-- Much of the time is spent waiting for servers and leases -->
         <test.processes>3</test.processes>
+        <!-- The quick tests rarely wait, and each JVM must load Spring -->
+        <test.quick-processes>2</test.quick-processes>
         <!-- The tests of stomp and spring wait most, so they run first, beside the simulations -->
         <surefire.runOrder>reversealphabetical</surefire.runOrder>
         <!-- "none" reuses the classes of an earlier build; see scripts/test -->
@@ -521,8 +523,7 @@
                     <execution>
                         <id>default-test</id>
                         <configuration>
-                            <!-- The quick tests rarely wait, and each JVM must load Spring -->
-                            <forkCount>2</forkCount>
+                            <forkCount>${test.quick-processes}</forkCount>
                         </configuration>
                     </execution>
                 </executions>
