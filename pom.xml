@@ -64,6 +64,7 @@
              Exclude it only for the releases that lack it, because an exclusion also hides its removal. -->
         <attributes.since03>io.coordination.annotation.WithLock#permits();io.coordination.annotation.SchedulerLock#key();io.coordination.annotation.SchedulerLock#retriesAfterCrash();io.coordination.annotation.SchedulerLock#catchUp();io.coordination.annotation.AtomicOperation#durable();io.coordination.annotation.AtomicOperation#formerNames();io.coordination.annotation.CausalListener#oncePerApplication();io.coordination.annotation.CausalListener#key()</attributes.since03>
         <attributes.since04>io.coordination.annotation.WithLock#fenced();io.coordination.annotation.SchedulerLock#fenced()</attributes.since04>
+        <attributes.since05>io.coordination.annotation.LeaderOnly#fenced()</attributes.since05>
 
         <!-- All their public types are @Internal, but Javadoc 17 cannot hide a package -->
         <hidden.packages>io.coordination.deadlock:io.coordination.peerjob:io.coordination.tls:io.coordination.spring.job:io.coordination.spring.permits:io.coordination.spring.settings</hidden.packages>
@@ -469,6 +470,7 @@
                                     <excludes combine.children="append">
                                         <exclude>${attributes.since03}</exclude>
                                         <exclude>${attributes.since04}</exclude>
+                                        <exclude>${attributes.since05}</exclude>
                                     </excludes>
                                 </parameter>
                             </configuration>
@@ -489,6 +491,7 @@
                                     <excludes combine.children="append">
                                         <exclude>${attributes.since03}</exclude>
                                         <exclude>${attributes.since04}</exclude>
+                                        <exclude>${attributes.since05}</exclude>
                                     </excludes>
                                 </parameter>
                             </configuration>
@@ -508,6 +511,7 @@
                                 <parameter>
                                     <excludes combine.children="append">
                                         <exclude>${attributes.since04}</exclude>
+                                        <exclude>${attributes.since05}</exclude>
                                     </excludes>
                                 </parameter>
                             </configuration>
@@ -524,6 +528,11 @@
                                         <path>${maven.multiModuleProjectDirectory}/tests/compatibility/released/0.4/${project.artifactId}.jar</path>
                                     </file>
                                 </oldVersion>
+                                <parameter>
+                                    <excludes combine.children="append">
+                                        <exclude>${attributes.since05}</exclude>
+                                    </excludes>
+                                </parameter>
                             </configuration>
                         </execution>
                     </executions>

@@ -151,7 +151,7 @@ final class AbandonedMessages {
                 .withWaitAtMost(Duration.ZERO)
                 .withMinimumHold(Duration.ZERO)
                 .withMaximumHold(LockOptions.LONGEST)
-                .withRenew(true);
+                .withRenew(true).withFenced(false);
         return locks.tryAcquire(resource, options).orElse(null);
     }
 

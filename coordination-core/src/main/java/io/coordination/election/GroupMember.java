@@ -274,7 +274,7 @@ final class GroupMember implements ElectionEffects {
         lease.acquire(
                 participant.locks(),
                 leaderResource(),
-                createLockOptions(settings.lease(), waitAtMost),
+                createLockOptions(settings.lease(), waitAtMost).withFenced(participant.locks().optionsFor(leaderResource()).fenced()),
                 this::onLeaseAcquired,
                 this::onLeaseLost,
                 this::onLeaseLost);

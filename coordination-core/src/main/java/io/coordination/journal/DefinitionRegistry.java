@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +22,7 @@ final class DefinitionRegistry {
     private final Set<String> nonDurableStepNames = ConcurrentHashMap.newKeySet();
     private final Map<String, DurableDefinition> byName = new ConcurrentHashMap<>();
     private final Set<String> lockNames = ConcurrentHashMap.newKeySet();
+private final Map<String, Boolean> fencingByLockName = new ConcurrentHashMap<>();
     private final CompletableFuture<Boolean> firstAdded = new CompletableFuture<>();
 
     /** @throws IllegalArgumentException if another operation already uses one of its names */
@@ -62,6 +64,10 @@ final class DefinitionRegistry {
     void addLockNames(Collection<String> names) {
         lockNames.addAll(names);
     }
+
+void declareFencing(String lockName, boolean fenced) { fencingByLockName.merge(lockName, fenced, Boolean::logicalOr); }
+
+Optional<Boolean> declaredFencing(String lockName) { return Optional.ofNullable(fencingByLockName.get(lockName)); }
 
     boolean hasLockName(String name) {
         return lockNames.contains(name);

@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import java.util.function.Supplier;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import java.time.Duration;
@@ -57,7 +58,9 @@ final class Grant implements WaitOutcome {
     /** Whether a frameless lease is known to stay with its thread. */
     boolean isConfined;
 
-    /** Created lazily when the deadlock search first needs it. */
+    private @Nullable Object fenceState;
+
+/** Created lazily when the deadlock search first needs it. */
     private @Nullable GrantFrames frames;
 
     /**
@@ -93,7 +96,10 @@ final class Grant implements WaitOutcome {
         }
     }
 
-    GrantFrames frames() {
+    Object fenceState(Supplier<?> factory) {
+synchronized (this) { if (fenceState == null) { fenceState = factory.get(); } return fenceState; } }
+
+GrantFrames frames() {
         synchronized (this) {
             if (frames == null) {
                 frames = new GrantFrames();

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * lost, and closing it releases them all. {@link #byResource()} returns the individual leases. {@link #resource()} and
  * {@link #token()} describe only the first one.
  *
- * <p>Leases are thread-safe. Only {@link #closeAndWait} blocks.
+ * <p>Leases are thread-safe. Only {@link #closeAndWait} waits for the store.
  */
 public interface Lease extends AutoCloseable {
 
@@ -96,7 +96,8 @@ public interface Lease extends AutoCloseable {
 
     /**
      * Closes this handle. Closing the last handle ends the grant, and further calls have no effect. Never throws or
-     * blocks: the store is notified asynchronously.
+     * waits for the store, which is notified asynchronously. A fenced transaction of the calling thread that has written
+     * under the lease keeps the lock until it ends; finding that out may take one statement on its connection.
      */
     @Override
     void close();

@@ -1,5 +1,7 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.FenceableLease;
+import java.util.function.Supplier;
 import io.coordination.lock.internal.ThreadConfinement;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.InterruptibleThread;
@@ -7,8 +9,6 @@ import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * the same grant, and closing the last handle releases the lock. Changes run as steps of the resource's
  * {@link ResourceLock} state machine, under the lock of its {@link Stripe}.
  */
-final class LeaseHandle implements Lease, ThreadConfinement {
+final class LeaseHandle implements FenceableLease, ThreadConfinement {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -45,7 +45,16 @@ final class LeaseHandle implements Lease, ThreadConfinement {
     private final Grant grant;
     private final ManagerContext manager;
 
-    /** Set to 1 once closed. Updated only through {@link #CLOSED}. */
+    /** Null unless this is a view, which does not count as a handle of the grant. */
+private final @Nullable Boolean isViewFenced;
+
+/** Used only by the thread of the transaction that keeps this handle. */
+boolean isRetained;
+
+/** A stale value makes no difference, as each thread only compares it with itself. */
+private @Nullable Thread closedBy;
+
+/** Set to 1 once closed. Updated only through {@link #CLOSED}. */
     private volatile int closed;
 
     /** The counter of closed handles for the thread that blocked to acquire this handle. Null if no thread blocked. */
@@ -65,7 +74,9 @@ final class LeaseHandle implements Lease, ThreadConfinement {
             HoldLimit holdLimit,
             UnaryOperator<Runnable> callbackDispatcher) {}
 
-    LeaseHandle(Grant grant, ManagerContext manager) {
+    LeaseHandle(Grant grant, ManagerContext manager) { this(grant, manager, null); }
+
+private LeaseHandle(Grant grant, ManagerContext manager, @Nullable Boolean isViewFenced) { this.isViewFenced = isViewFenced;
         this.grant = grant;
         this.manager = manager;
     }
@@ -83,30 +94,46 @@ final class LeaseHandle implements Lease, ThreadConfinement {
         }
     }
 
-    static Lease prepareThreadFor(Lease lease) {
-        if (lease instanceof LeaseHandle handle) {
-            handle.prepareCallingThread();
-            return lease;
-        }
-        // Fence all resources at once, and before any listener reads
-        List<LeaseHandle> handles = new ArrayList<>();
-        forEach(lease, handles::add);
-        if (!handles.isEmpty()) {
-            handles.get(0)
-                    .manager
-                    .workListeners
-                    .fence(handles.stream()
-                            .filter(LeaseHandle::isFenced)
-                            .map(Lease.class::cast)
-                            .toList());
-        }
-        handles.forEach(LeaseHandle::prepareCallingThread);
-        return lease;
-    }
+    /** Fences all resources at once, and before any listener reads. */
+static Lease prepareThreadFor(Lease lease) {
+Lease first = lease instanceof LeaseHandle ? lease : lease.byResource().values().iterator().next();
+if (first instanceof LeaseHandle handle) { handle.manager.workListeners.fence(lease); }
+return notifyWorkListeners(lease);
+}
 
-    boolean isFenced() {
-        return grant.waiter.options.fenced();
-    }
+static Lease notifyWorkListeners(Lease lease) {
+forEach(lease, handle -> handle.manager.workListeners.beforeWork(handle, handle.grant.grantedAt.nanos()));
+return lease;
+}
+
+@Override public boolean isFenced() { return isViewFenced == null ? grant.waiter.options.fenced() : isViewFenced; }
+
+@Override public boolean ignoresConfiguredFencing() {
+return isViewFenced == null && !isFenced() && manager.workListeners.isConfiguredAsFenced(grant.waiter.requested); }
+
+@Override public Lease withFenced(boolean fenced) { return new LeaseHandle(grant, manager, fenced); }
+
+@Override
+@SuppressWarnings("unchecked") // a manager has one listener
+public <T> T fenceState(Supplier<T> factory) { return (T) grant.fenceState(factory); }
+
+@Override public boolean isPermit() { return grant.waiter.options.permits() > 1; }
+
+@Override public boolean isAcquiredByCallingThread() { return grant.waiter.thread == RunningBody.thread(); }
+
+@Override public boolean isReleased() { return grant.state() == LeaseState.RELEASED; }
+
+@Override public void markRetained() { isRetained = true; }
+
+@Override public Duration unusedWait() {
+return Duration.ofNanos(grant.waiter.options.waitNanos() - grant.grantedAt.nanosSince(grant.waiter.startedAt)); }
+
+@Override public LockNotAcquiredException toBusyException(String explanation) {
+Duration waited = Duration.ofNanos(manager.time.nanos() - grant.waiter.startedAt.nanos());
+return new LockNotAcquiredException(grant.waiter.requested, Refusal.busy(null).withBottleneck(explanation), waited); }
+
+/** An election closes the lost lease of a leader whose methods are still running. */
+boolean isInUseByCallingThread() { return !isClosed() || (grant.state() == LeaseState.LOST && closedBy != RunningBody.thread()); }
 
     @Override
     public Resource resource() {
@@ -207,8 +234,7 @@ final class LeaseHandle implements Lease, ThreadConfinement {
 
     @Override
     public LeaseFrame enter() {
-        ensureHeld();
-        prepareCallingThread();
+        ensureHeld(); prepareThreadFor(this);
         return pushFrame(grant.waiter.options.onLost());
     }
 
@@ -225,7 +251,7 @@ final class LeaseHandle implements Lease, ThreadConfinement {
     }
 
     @Override
-    public void close() {
+    public void close() { announceRelease();
         if (closeHandle()) {
             manager.stripes.apply(resource()).step(resource(), grant, (lock, ended, now) -> {
                 lock.onReleased(ended, now);
@@ -287,7 +313,7 @@ final class LeaseHandle implements Lease, ThreadConfinement {
         return Callbacks.completeOnTimeout(confirmation, false, CONFIRMATION_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
     }
 
-    private CompletableFuture<Boolean> closeAndGetConfirmation() {
+    private CompletableFuture<Boolean> closeAndGetConfirmation() { announceRelease();
         Stripe stripe = manager.stripes.apply(resource());
         if (closeHandle()) {
             return stripe.step(resource(), grant, (lock, ended, now) -> {
@@ -300,12 +326,8 @@ final class LeaseHandle implements Lease, ThreadConfinement {
                 : PendingReleases.NONE_PENDING;
     }
 
-    private void prepareCallingThread() {
-        if (isFenced()) {
-            manager.workListeners.fence(List.of(this));
-        }
-        manager.workListeners.beforeWork(this, grant.grantedAt.nanos());
-    }
+    private void announceRelease() {
+if (isFenced() && !isClosed() && grant.hasSingleHandle()) { manager.workListeners.beforeRelease(this); } }
 
     /** Marks the calling thread as the holder before it receives the handle. */
     void assignToCallingThread() {
@@ -313,8 +335,7 @@ final class LeaseHandle implements Lease, ThreadConfinement {
         // A permit may be granted before its caller has started to block
         grant.waiter.thread = RunningBody.thread();
         grant.isFrameless = true;
-        if (isFenced()) {
-            manager.frames.addFrameless(this);
+        if (isFenced() || ignoresConfiguredFencing()) { manager.frames.addFrameless(this);
         }
     }
 
@@ -325,9 +346,8 @@ final class LeaseHandle implements Lease, ThreadConfinement {
 
     /** Returns true if this call closed the last handle of the grant. */
     private boolean closeHandle() {
-        if (!CLOSED.compareAndSet(this, 0, 1)) {
-            return false;
-        }
+        if (!CLOSED.compareAndSet(this, 0, 1) || isViewFenced != null) { return false; }
+closedBy = RunningBody.thread();
         if (threadClosedCount != null) {
             grant.isFrameless = false;
             threadClosedCount.incrementAndGet();

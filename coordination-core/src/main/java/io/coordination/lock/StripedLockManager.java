@@ -80,11 +80,11 @@ final class StripedLockManager implements DistributedLockManager {
                 time,
                 this::stripe,
                 frames,
-                new WorkListeners(builder.workListeners, builder.fencing, time),
+                new WorkListeners(builder.workListeners, builder.fencing, resource -> optionsFor(resource).fenced(), time),
                 new HoldLimit(maxLease),
                 this::toAsyncCallback);
         if (builder.fencing != null) {
-            builder.fencing.connect(frames::fencedLeases);
+            builder.fencing.connect(frames);
         }
         this.alarm = new Alarm(scheduler, this::tick);
         this.blockedHolders =
@@ -109,13 +109,16 @@ final class StripedLockManager implements DistributedLockManager {
     public Optional<Lease> tryAcquire(Resource resource, LockOptions options) throws InterruptedException {
         Lease reentered = frames.reenter(resource);
         if (reentered != null) {
-            return Optional.of(reentered);
+            return Optional.of(prepareForWork(reentered));
         }
         Waiter waiter = beginAcquisition(resource, options);
         WaitOutcome outcome = await(waiter);
-        return outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY
-                ? Optional.empty()
-                : Optional.of(prepareForWork(leaseForCurrentThread(waiter, outcome)));
+        if (outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY) { return Optional.empty(); }
+try { return Optional.of(prepareForWork(leaseForCurrentThread(waiter, outcome)));
+} catch (LockNotAcquiredException refused) {
+// The commit of an earlier holder may block the fence
+if (refused.reason() == LockNotAcquiredException.Reason.BUSY && refused.resource().equals(resource)) { return Optional.empty(); }
+throw refused; }
     }
 
     private Lease doAcquire(Resource resource, LockOptions options) throws InterruptedException {
@@ -198,7 +201,7 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(acquireAsync(resource, options), lease -> body.apply(LeaseHandle.prepareThreadFor(lease)));
+        return AsyncCall.run(acquireAsync(resource, options), lease -> body.apply(LeaseHandle.notifyWorkListeners(lease)));
     }
 
     @Override
@@ -215,7 +218,7 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAllAsync(
             LockSet locks, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(acquireAllAsync(locks), lease -> body.apply(LeaseHandle.prepareThreadFor(lease)));
+        return AsyncCall.run(acquireAllAsync(locks), lease -> body.apply(LeaseHandle.notifyWorkListeners(lease)));
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.FenceableLease;
+import io.coordination.lock.internal.FencingListener;
 import io.coordination.runtime.RunningBody;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * The open {@link LeaseFrame}s of each thread, innermost first. A frame is the scope in which a thread uses a lease;
  * within it, the thread may re-enter that lease.
  */
-final class ThreadFrames {
+final class ThreadFrames implements FencingListener.ThreadLeases {
+
+/** Without a limit, a bulk job that begins a transaction for each of its locks would take quadratic time. */
+private static final int MAX_LISTED_RETAINED_LEASES = 10;
 
     private final ThreadLocal<FrameStack> stacks = ThreadLocal.withInitial(FrameStack::new);
 
@@ -40,7 +44,7 @@ final class ThreadFrames {
         final AtomicInteger closedHandles = new AtomicInteger();
 
         /**
-         * The fenced handles that this thread has acquired by blocking. They count until they are closed or entered.
+         * The handles that this thread has acquired by blocking. They count until they are closed or entered.
          */
         final List<LeaseHandle> frameless = new ArrayList<>(0);
 
@@ -64,11 +68,12 @@ final class ThreadFrames {
         return frame;
     }
 
-    @Nullable
-    Lease innermost() {
-        Frame frame = stacks.get().innermost;
-        return frame == null ? null : frame.current;
-    }
+    /** Prefers a lease whose work is still running to one that only a transaction keeps. */
+@Nullable Lease innermost() {
+Frame innermost = stacks.get().innermost;
+for (Frame frame = innermost; frame != null; frame = frame.outer) { if (!frame.lease.isRetained) { return frame.current; } }
+return innermost == null ? null : innermost.current;
+}
 
     /** Makes a group the current lease while the frame of its last lease is the innermost frame. */
     static void setCurrent(LeaseFrame frame, Lease group) {
@@ -94,26 +99,22 @@ final class ThreadFrames {
         frames.frameless.add(lease);
     }
 
-    /** Returns the open fenced leases of the calling thread: one handle for each resource, oldest first. */
-    List<Lease> fencedLeases() {
+    @Override public List<FenceableLease> list() {
         FrameStack frames = stacks.get();
         if (frames.innermost == null && frames.frameless.isEmpty()) {
             return List.of();
         }
         frames.removeEndedFrameless();
-        Map<Resource, Lease> newestFirst = new LinkedHashMap<>();
-        for (Frame frame = frames.innermost; frame != null; frame = frame.outer) {
-            if (frame.lease.isFenced() && !frame.lease.isClosed()) {
-                newestFirst.putIfAbsent(frame.lease.resource(), frame.lease);
-            }
-        }
-        List<Lease> leases = new ArrayList<>(newestFirst.values());
-        Collections.reverse(leases);
-        frames.frameless.stream()
-                .filter(lease -> !newestFirst.containsKey(lease.resource()))
-                .forEach(leases::add);
-        return leases;
-    }
+        Map<Resource, FenceableLease> leases = new LinkedHashMap<>();
+Map<Resource, FenceableLease> retained = new LinkedHashMap<>();
+for (Frame frame = frames.innermost; frame != null; frame = frame.outer) {
+if (frame.lease.isInUseByCallingThread()) { (frame.lease.isRetained ? retained : leases).putIfAbsent(frame.lease.resource(), frame.lease); } }
+frames.frameless.forEach(lease -> leases.putIfAbsent(lease.resource(), lease));
+if (retained.size() <= MAX_LISTED_RETAINED_LEASES) { retained.forEach(leases::putIfAbsent); }
+return List.copyOf(leases.values());
+}
+
+@Override public void forgetFrameless() { stacks.get().frameless.clear(); }
 
     /** Returns false if the calling thread holds no lease and therefore cannot be part of a deadlock. */
     boolean mayHoldLease() {

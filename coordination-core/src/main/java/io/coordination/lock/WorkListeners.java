@@ -1,5 +1,8 @@
 package io.coordination.lock;
 
+import java.util.ArrayList;
+import io.coordination.lock.internal.FenceableLease;
+import java.util.function.Predicate;
 import io.coordination.lock.internal.FencingListener;
 import io.coordination.time.TimeSource;
 import java.util.List;
@@ -13,7 +16,8 @@ final class WorkListeners {
 
     private final List<LockedWorkListener> listeners;
     private final @Nullable FencingListener fencing;
-    private final TimeSource time;
+    private final Predicate<Resource> isConfiguredAsFenced;
+private final TimeSource time;
     private final ThreadLocal<LastCall> lastCall = ThreadLocal.withInitial(LastCall::new);
 
     private static final class LastCall {
@@ -24,18 +28,26 @@ final class WorkListeners {
         FencingToken token;
     }
 
-    WorkListeners(List<LockedWorkListener> listeners, @Nullable FencingListener fencing, TimeSource time) {
+    WorkListeners(List<LockedWorkListener> listeners, @Nullable FencingListener fencing, Predicate<Resource> isConfiguredAsFenced, TimeSource time) {
+this.isConfiguredAsFenced = isConfiguredAsFenced;
         this.fencing = fencing;
         this.listeners = List.copyOf(listeners);
         this.time = time;
     }
 
-    /** Not skipped for re-entry, because the thread may be in another transaction by then. */
-    void fence(List<Lease> leases) {
-        if (fencing != null && !leases.isEmpty()) {
-            fencing.beforeWork(leases);
-        }
-    }
+    boolean isConfiguredAsFenced(Resource resource) {
+return fencing != null && isConfiguredAsFenced.test(resource);
+}
+
+/** Not skipped for re-entry, because the thread may be in another transaction by then. */
+void fence(Lease lease) {
+if (fencing != null) {
+List<FenceableLease> handles = new ArrayList<>(1);
+LeaseHandle.forEach(lease, handles::add);
+fencing.beforeWork(handles);
+} }
+
+void beforeRelease(LeaseHandle lease) { if (fencing != null) { fencing.beforeRelease(lease); } }
 
     void beforeWork(Lease lease, long grantedAt) {
         if (listeners.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.internal.fence.TransactionFence;
 import io.coordination.Internal;
 import io.coordination.jdbc.internal.fence.FenceRows;
 import io.coordination.jdbc.internal.fence.FenceWaits;
@@ -109,6 +110,9 @@ public final class JdbcFencingGuard implements Fence {
      *     missing
      */
     public void check(Resource resource, FencingToken token) {
+if (TransactionFence.isNewerThanSnapshot(resource, token)) {
+// The statement would conflict with the lock's own raise of this token, which the commit checks
+return; }
         HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(tokenTables);
         HighWaterMarkUpdate update = waits.<@Nullable HighWaterMarkUpdate>watch(
                 resource, () -> marks.raise(FenceRows.key(resource), token.value(), errorPrefix(resource)));
@@ -116,6 +120,7 @@ public final class JdbcFencingGuard implements Fence {
             throw new StaleTokenException(resource, token);
         }
         marks.watchRowLock(update, () -> new StaleTokenException(resource, token));
+TransactionFence.markGuarded(resource);
     }
 
     /**

@@ -68,8 +68,7 @@ final class ShopInstance implements AutoCloseable {
                         "coordination.store=jdbc",
                         "coordination.peers.enabled=false",
                         "coordination.jdbc.initialize-schema=always",
-                        // Elsewhere, a paused holder keeps the row of its fence locked, which blocks the rollback
-                        "coordination.locks.fenced=" + (cluster.database == Database.POSTGRESQL),
+                        
                         "coordination.operations.rollback-attempts=1",
                         "coordination.operations.durable.lease=4s",
                         "coordination.operations.durable.recovery-concurrency=" + RECOVERY_CONCURRENCY,

@@ -1,22 +1,28 @@
 package io.coordination.lock.internal;
 
-import io.coordination.lock.Lease;
 import java.util.List;
-import java.util.function.Supplier;
-
 /** Fences the transactions that run under {@linkplain io.coordination.lock.LockOptions#fenced() fenced} leases. */
 public interface FencingListener {
 
-    /**
-     * Called once, when the lock manager is built.
-     *
-     * @param ofCallingThread returns the open fenced leases of the calling thread, one for each resource, oldest first
-     */
-    void connect(Supplier<List<Lease>> ofCallingThread);
+    /** The leases of the calling thread. */
+    interface ThreadLeases {
+
+        /** Returns the leases that a new transaction runs under, one for each resource. */
+        List<FenceableLease> list();
+
+        /** Stops listing the leases that the thread has acquired, but has neither entered nor closed. */
+        void forgetFrameless();
+    }
+
+    /** Called once, when the lock manager is built. */
+    void connect(ThreadLeases leases);
 
     /**
      * Called on a thread that has acquired, entered or re-entered these leases, before its other listeners. It may
      * block. An exception reaches the caller.
      */
-    void beforeWork(List<Lease> leases);
+    void beforeWork(List<FenceableLease> leases);
+
+    /** Called on the thread that closes the last handle of a fenced lease. It may open another, and must not throw. */
+    void beforeRelease(FenceableLease lease);
 }

@@ -1,9 +1,13 @@
 package io.coordination.spring.autoconfigure;
 
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.annotation.Configuration;
+import io.coordination.jdbc.internal.fence.FenceDatabase;
+import io.coordination.spring.internal.fencing.RequestLeases;
+import io.coordination.spring.method.internal.transaction.ThreadBoundTransaction;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.jdbc.internal.fence.FenceWaits;
-import io.coordination.jdbc.internal.fence.JdbcFenceStore;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
@@ -12,12 +16,9 @@ import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurati
 import io.coordination.spring.autoconfigure.internal.store.DataSources;
 import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondition;
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
-import io.coordination.spring.internal.fencing.FenceSweeper;
 import io.coordination.spring.internal.fencing.FencedManagers;
 import io.coordination.spring.internal.fencing.JdbcMethodFencing;
-import io.coordination.spring.internal.fencing.LoadedEntities;
 import io.coordination.spring.internal.fencing.TransactionFences;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -88,7 +89,7 @@ public final class JdbcFencingAutoConfiguration {
     /** Lazy, so that an application without fenced locks has neither its connection nor its timer. */
     @Bean
     @Lazy
-    FenceSweeper coordinationFenceSweeper(
+    FenceDatabase coordinationFenceDatabase(
             DataSources databases,
             ObjectProvider<DataSource> dataSource,
             ObjectProvider<JdbcFencingGuard> guard,
@@ -97,20 +98,17 @@ public final class JdbcFencingAutoConfiguration {
         // The guard waits for the initialization of its table
         guard.forEach(initialized -> {});
         FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
-        return new FenceSweeper(
-                new JdbcFenceStore(dataSource.getIfUnique(), table, waits, databases.ownConnections),
+        return new FenceDatabase(dataSource.getIfUnique(), table, waits, databases.ownConnections,
                 instance.time(),
                 instance.scheduler());
     }
 
     @Bean
     TransactionFences coordinationTransactionFences(
-            ObjectProvider<FenceSweeper> sweeper,
-            ObjectProvider<LoadedEntities> entities,
+            ObjectProvider<FenceDatabase> database,
             CoordinationProperties properties) {
         return new TransactionFences(
-                SingletonSupplier.of(() -> sweeper.getObject().store())::obtain,
-                SingletonSupplier.of(() -> Optional.ofNullable(entities.getIfUnique()))::obtain,
+                database::getObject, new ThreadBoundTransaction()::adoptSecondHandle,
                 properties.locks().fenced());
     }
 
@@ -124,4 +122,11 @@ public final class JdbcFencingAutoConfiguration {
     static FencedManagers coordinationFencedTransactionManagers() {
         return new FencedManagers();
     }
+
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+static class Servlet {
+
+@Bean
+RequestLeases coordinationRequestLeases(ObjectProvider<TransactionFences> fences) { return new RequestLeases(SingletonSupplier.of(fences::getObject)::obtain); } }
 }

@@ -1,5 +1,7 @@
 package io.coordination.spring.fresh;
 
+import org.springframework.beans.factory.ObjectProvider;
+import io.coordination.spring.internal.fencing.TransactionFences;
 import io.coordination.spring.internal.fresh.MyBatisCacheClearer;
 import io.coordination.spring.internal.fresh.PersistenceContextRefresher;
 import io.coordination.spring.internal.fresh.StaleReadWarnings;
@@ -37,8 +39,9 @@ public final class FreshDataAutoConfiguration {
 
         @Bean
         PersistenceContextRefresher coordinationPersistenceContexts(
-                StaleReadWarnings warnings, TransactionSnapshotChecker snapshots) {
-            return new PersistenceContextRefresher(warnings, snapshots);
+                StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, ObjectProvider<TransactionFences> fencing) {
+TransactionFences fences = fencing.getIfUnique();
+return new PersistenceContextRefresher(warnings, snapshots, fences == null ? connection -> {} : fences::beforeRead);
         }
     }
 

@@ -63,7 +63,7 @@ internal class CoroutineAdvice(
             return runAndReportLeaseLoss(leadership.lease()) {
                 val scope = currentCoroutineContext().job
                 stopRequested.thenRun { scope.cancel() }
-                inner(LeaseContext.withLease(context, leadership.lease()))
+                inner(LeaseContext.withLease(context, leader.leaseOf(leadership)))
             }
         } catch (cancelled: CancellationException) {
             if (currentCoroutineContext().isActive) {

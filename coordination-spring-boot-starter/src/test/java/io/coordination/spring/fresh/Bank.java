@@ -168,8 +168,7 @@ final class Bank {
                         "--server.port=0",
                         "--coordination.jdbc.initialize-schema=always",
                         "--coordination.store=local",
-                        // On MariaDB and MySQL, a fence refuses a second data source, and fetches lazy connections
-                        "--coordination.locks.fenced=" + (database == Database.POSTGRESQL),
+                        
                         "--coordination.election.groups.bank.priority=0");
         service = application.getBean(Service.class);
         locks = application.getBean(DistributedLockManager.class);

@@ -1,5 +1,6 @@
 package io.coordination.spring.transaction;
 
+import io.coordination.jdbc.internal.fence.FenceDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -16,7 +17,6 @@ import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.actuate.LockTotals;
-import io.coordination.spring.internal.fencing.FenceSweeper;
 import io.coordination.spring.transaction.Shop.Access;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -272,7 +272,7 @@ class FencingRulesTests {
                 Duration.ofHours(25).toMillis());
         deposit(shop, used);
 
-        shop.bean(FenceSweeper.class).store().sweep();
+        shop.bean(FenceDatabase.class).sweep();
 
         assertThat(shop.outside.queryForList("select lock_key from coordination_fence", String.class))
                 .containsExactlyInAnyOrder(Long.toString(used), "by hand");

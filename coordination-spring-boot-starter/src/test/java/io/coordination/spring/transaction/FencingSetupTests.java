@@ -1,5 +1,6 @@
 package io.coordination.spring.transaction;
 
+import io.coordination.jdbc.internal.fence.FenceDatabase;
 import static io.coordination.spring.TestEnvironment.V1;
 import static io.coordination.spring.transaction.FencingRulesTests.deposit;
 import static io.coordination.spring.transaction.FencingRulesTests.fencedNames;
@@ -16,7 +17,6 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
-import io.coordination.spring.internal.fencing.FenceSweeper;
 import io.coordination.spring.transaction.FencingRulesTests.Accounts;
 import io.coordination.spring.transaction.Shop.Access;
 import java.util.List;
@@ -98,7 +98,7 @@ class FencingSetupTests {
                 "coordination.jdbc.initialize-schema=never")) {
             long id = shop.createAccount();
             deposit(shop, id);
-            shop.bean(FenceSweeper.class).store().sweep();
+            shop.bean(FenceDatabase.class).sweep();
             shop.outside.update("update coordination_fence set token = ?", Long.MAX_VALUE);
 
             assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> deposit(shop, id));

@@ -53,9 +53,8 @@ class UnreadableEntityTests {
             value = {"POSTGRESQL", "MARIADB", "MYSQL"},
             embeddedOnly = "POSTGRESQL")
     void resultClassWithoutATableAndOpenStreamDoNotFailTheCaller(Server server) {
-        // A fence locks its row in the caller's transaction, which MySQL refuses while a stream is open
-        String fenced = "coordination.locks.fenced=" + (server != Server.MYSQL);
-        try (Shop shop = Shop.start(server.createDatabase(), Access.JPA, List.of(Locks.class), fenced)) {
+        
+        try (Shop shop = Shop.start(server.createDatabase(), Access.JPA, List.of(Locks.class))) {
             List<Long> ids = List.of(shop.createAccount(), shop.createAccount(), shop.createAccount());
             Locks locks = shop.bean(Locks.class);
 
@@ -103,9 +102,7 @@ class UnreadableEntityTests {
                 Access.JPA,
                 List.of(Locks.class),
                 "coordination.jdbc.initialize-schema=never",
-                "coordination.store=local",
-                // A fenced lock is refused without its table
-                "coordination.locks.fenced=false")) {
+                "coordination.store=local")) {
             long id = shop.createAccount();
             Runnable setTenant = () -> shop.jdbc.execute("set local shop.tenant = '1'");
             Consumer<Runnable> asTenant = work -> shop.bean(Locks.class).run(id, () -> {

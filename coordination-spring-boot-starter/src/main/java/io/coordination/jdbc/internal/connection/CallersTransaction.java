@@ -192,7 +192,11 @@ public final class CallersTransaction {
         return checked != null && sendWithCommit(checked, commit -> runExplained(commit, failure));
     }
 
-    /**
+    /** Sends statements that end with the commit, where a division by zero means the given failure. Returns false if that is not possible. */
+public static boolean commitWith(ThreadTransaction transaction, Connection connection, Sql statements, Supplier<RuntimeException> failure) {
+return transaction.commitWith(() -> runExplained(() -> Database.callOnCallers(connection, jdbc -> execute(jdbc, statements)), failure)); }
+
+/**
      * Deletes one row, if possible in one round trip with the commit. If the row is missing, this call or the commit
      * throws the given exception.
      */

@@ -11,7 +11,7 @@ public record Origin(@Nullable DataSource pool, @Nullable Object url) {
     private static final WithoutTenant WORKER = new WithoutTenant();
 
     /** Returns the origin of the calling thread's connections. */
-    static Origin of(DataSource dataSource) {
+    public static Origin of(DataSource dataSource) {
         DataSource pool = KnownDataSources.findPool(dataSource);
         return new Origin(pool, pool == null ? null : KnownDataSources.readUrl(pool));
     }

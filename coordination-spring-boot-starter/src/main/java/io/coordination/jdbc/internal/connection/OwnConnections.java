@@ -210,10 +210,8 @@ public final class OwnConnections implements Connections, AutoCloseable {
         return borrowed.describeBottleneck();
     }
 
-    /** Whether calls bypass the application's pool. Blocks on that pool when a check is due. */
-    public boolean bypassesPool() throws SQLException {
-        return currentRoute().pool() != null;
-    }
+    /** Whether the last check has found that calls can bypass the application's pool. */
+public boolean bypassesPool() { Route known = route.get(); return known != null && known.pool() != null; }
 
     private Route currentRoute() throws SQLException {
         Route known = route.get();
@@ -271,15 +269,15 @@ public final class OwnConnections implements Connections, AutoCloseable {
 
     /**
      * Like the first check, with a connection that the caller has borrowed already, so it works while the pool is exhausted. A difference proves nothing, because the caller may have chosen a tenant.
+     *
+     * @return whether calls bypass the pool
      */
-    public void verifyAgainst(Connection callers) throws SQLException {
-        Destination expected = Destination.of(callers);
-        worker.call(() -> {
-            // A check that holds the lock may be waiting for the pool
-            Route known = route.get();
-            return known == null && tryUse(Origin.of(dataSource), mismatches.get(), expected, true) == null;
-        });
-    }
+public boolean verifyAgainst(Session caller) {
+// A check that holds the lock may be waiting for the pool
+if (route.get() == null) {
+Destination expected = caller.destination();
+worker.get(() -> route.get() == null && tryUse(Origin.of(dataSource), mismatches.get(), expected, true) == null); }
+return bypassesPool(); }
 
     /** Switches to own connections if one leads to the destination. Otherwise, returns the reason why not. */
     private @Nullable String tryUse(Origin origin, int seenMismatches, Destination expected, boolean needsTable) {

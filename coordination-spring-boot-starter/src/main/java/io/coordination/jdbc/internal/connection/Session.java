@@ -40,7 +40,10 @@ public final class Session extends JdbcTemplate {
         return ask(Destination::urlOf);
     }
 
-    /** May cost a round trip. */
+    /** Returns the user and the URL. May cost a round trip. */
+public String login() { return ask(open -> open.getMetaData().getUserName() + " at " + Destination.urlOf(open)); }
+
+/** May cost a round trip. */
     public Destination destination() {
         return ask(Destination::of);
     }
@@ -64,7 +67,7 @@ public final class Session extends JdbcTemplate {
         return product().map(Catalog::of);
     }
 
-    private <T> T ask(ConnectionWork<T> question) {
+    public <T> T ask(ConnectionWork<T> question) {
         try {
             return question.execute(connection);
         } catch (SQLException failure) {

@@ -262,6 +262,9 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return null;
     }
 
+/** Returns the statements before and after a transaction that limit its idle time, or none if nothing is needed. */
+default List<String> idleLimitStatements(JdbcOperations jdbc) { return List.of(); }
+
     /**
      * Returns a single statement that assigns messages the positions after the head of their topic and advances the
      * head. The statement returns the number of messages, or no row if there are none. Returns null if this database
@@ -356,7 +359,10 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return null;
     }
 
-    /** Whether the failure of a statement makes all later ones fail, until the caller rolls back. */
+    /** Returns a query whose last column changes whenever the caller's transaction writes. */
+default String writeCountersQuery() { throw new UnsupportedOperationException(); }
+
+/** Whether the failure of a statement makes all later ones fail, until the caller rolls back. */
     default boolean abortsAfterFailure() {
         return false;
     }
@@ -422,7 +428,7 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
             return true;
         }
         try {
-            return jdbc.update(mark.insertSql("", "?"), mark.values().toArray()) == 1;
+            return jdbc.update(mark.insertSql(""), mark.values().toArray()) == 1;
         } catch (DuplicateKeyException duplicate) {
             // The row has a larger number, or another transaction has just inserted it
             if (mark.update(jdbc)) {
@@ -471,30 +477,5 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         }
     }
 
-    // ---- fenced locks
-
-    /**
-     * Raises several marks in one statement outside any transaction, without waiting for locked rows. Returns the ids
-     * of those that were stored. Only for a database that {@linkplain #canPipeline can pipeline}.
-     */
-    default List<String> raiseHighWaterMarks(JdbcOperations jdbc, List<HighWaterMarkUpdate> marks) {
-        return List.of();
-    }
-
-    /**
-     * Waits for a lock of the database that needs no table. Returns false if the database has no such locks.
-     *
-     * @param digest 64 hexadecimal digits that name the lock
-     */
-    default boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
-        return false;
-    }
-
-    /**
-     * Returns a statement with one parameter that releases such a lock, or null if the end of the transaction does
-     * that.
-     */
-    default @Nullable Sql releaseAdvisoryLock(String digest) {
-        return null;
-    }
+    
 }

@@ -30,7 +30,10 @@ public enum DriverTransactionStatus {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    private final @Nullable Class<?> type;
+    /** Wraps the connections of a Druid pool that has filters. */
+private static final @Nullable Class<?> DRUID_PROXY_TYPE = findClass("com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl");
+
+private final @Nullable Class<?> type;
     private final List<String> getters;
 
     /** Returns the status under the name that PostgreSQL's driver uses. */
@@ -39,13 +42,19 @@ public enum DriverTransactionStatus {
     private final Map<Class<?>, Method> gettersByClass = new ConcurrentHashMap<>();
 
     DriverTransactionStatus(String type, List<String> getters, Function<Object, String> toStatus) {
-        ClassLoader loader = DriverTransactionStatus.class.getClassLoader();
-        this.type = ClassUtils.isPresent(type, loader) ? ClassUtils.resolveClassName(type, loader) : null;
+        this.type = findClass(type);
         this.getters = getters;
         this.toStatus = toStatus;
     }
 
-    /** Returns false only if the driver knows that the transaction has not run any statement. */
+    private static @Nullable Class<?> findClass(String name) {
+ClassLoader loader = DriverTransactionStatus.class.getClassLoader();
+return ClassUtils.isPresent(name, loader) ? ClassUtils.resolveClassName(name, loader) : null; }
+
+/** Whether the pool parses each statement, and may reject a block or several statements at once. */
+static boolean isParsedByPool(Connection connection) throws SQLException { return DRUID_PROXY_TYPE != null && connection.isWrapperFor(DRUID_PROXY_TYPE); }
+
+/** Returns false only if the driver knows that the transaction has not run any statement. */
     public static boolean mayHaveRunStatements(Connection connection) throws SQLException {
         return !"IDLE".equals(read(connection));
     }

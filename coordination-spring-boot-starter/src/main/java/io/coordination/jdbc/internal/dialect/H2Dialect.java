@@ -100,7 +100,10 @@ record H2Dialect() implements Dialect {
         return '"' + String.valueOf(jdbc.execute(Connection::getSchema)).replace("\"", "\"\"") + "\"." + table;
     }
 
-    @Override
+    /** H2 tells only whether the transaction has written at all. */
+@Override public String writeCountersQuery() { return "select case when transaction_id() is null then '' else cast(random_uuid() as varchar) end"; }
+
+@Override
     public String bigintParameter() {
         return "cast(? as bigint)";
     }

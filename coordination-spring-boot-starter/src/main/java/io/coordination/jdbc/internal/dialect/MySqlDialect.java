@@ -23,7 +23,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.util.StringUtils;
@@ -32,13 +31,12 @@ import org.springframework.util.StringUtils;
  * The dialect for MariaDB and MySQL. Writes cannot return rows, but can return a single number through
  * {@code last_insert_id}.
  */
-record MySqlDialect() implements Dialect {
+public record MySqlDialect() implements Dialect {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    /** The dedicated connections that accept several statements at once. */
-    private static final Set<Connection> MULTI_STATEMENT_CONNECTIONS =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    /** The dedicated connections, and whether each accepts several statements at once. */
+private static final Map<Connection, Boolean> DEDICATED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("", "values($1)");
 
@@ -49,7 +47,10 @@ record MySqlDialect() implements Dialect {
     private static final String RETURN_TOKEN_SUFFIX =
             " + 0 * last_insert_id(if(owner = values(owner) and next_ticket = 0 and others_wait = 0, token_base, 0))";
 
-    private static final String CHARACTER_SET_QUERY = "select min(character_set_name) from information_schema.columns"
+    /** Makes a write return a generated key, without changing the last one that the application has generated. */
+private static final String REFUSAL = "last_insert_id(greatest(last_insert_id(), 1))";
+
+private static final String CHARACTER_SET_QUERY = "select min(character_set_name) from information_schema.columns"
             + " where table_schema = coalesce(nullif(?, ''), database()) and table_name = ? and character_set_name is not null";
 
     @Override
@@ -86,12 +87,12 @@ record MySqlDialect() implements Dialect {
 
     /** The URL, the pool's properties or a proxy may forbid several statements at once. */
     @Override
-    public void inspectDedicatedConnection(Connection connection) {
+    public void inspectDedicatedConnection(Connection connection) { DEDICATED.put(connection, false);
         try (PreparedStatement probe = connection.prepareStatement("do ?; select ?")) {
             probe.setInt(1, 1);
             probe.setInt(2, 2);
             if (!probe.execute() && probe.getMoreResults()) {
-                MULTI_STATEMENT_CONNECTIONS.add(connection);
+                DEDICATED.put(connection, true);
             }
         } catch (SQLException refused) {
             log.debug("A dedicated connection sends its statements one at a time", refused);
@@ -101,7 +102,7 @@ record MySqlDialect() implements Dialect {
     @Override
     public boolean canSendTogether(JdbcOperations jdbc) {
         return Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
-                MULTI_STATEMENT_CONNECTIONS.contains(DriverTransactionStatus.unwrap(connection))));
+                DEDICATED.getOrDefault(DriverTransactionStatus.unwrap(connection), false)));
     }
 
     @Override
@@ -113,14 +114,14 @@ record MySqlDialect() implements Dialect {
         return jdbc.execute(RollbackBehavior::of) == RollbackBehavior.MARIADB;
     }
 
-    /** Only for a delete, and only within a {@link MariaDbBlock}. */
+    /** Only within a {@link MariaDbBlock}. */
     @Override
     public Sql failUnlessChanged(Sql change, int rows) {
         return new Sql("")
                 .add(change)
                 .add(
                         "; if row_count() <> " + rows
-                                + " then signal sqlstate '22012' set message_text = 'The row was deleted by another transaction'; end if");
+                                + " then signal sqlstate '22012' set message_text = 'The row was changed by another transaction'; end if");
     }
 
     /** A cursor reads without locks, whereas the subquery of an update would wait for the rows of open publishers. */
@@ -244,7 +245,12 @@ record MySqlDialect() implements Dialect {
         return "set session wait_timeout = 90 /*M! , idle_transaction_timeout = 5 */";
     }
 
-    @Override
+    /** Without this, the rows of an instance that is cut off would stay locked on MySQL for the whole {@code wait_timeout}. */
+@Override public List<String> idleLimitStatements(JdbcOperations jdbc) {
+boolean isDedicated = DEDICATED.containsKey(jdbc.execute(DriverTransactionStatus::unwrap));
+return isDedicated && !isMariaDb(jdbc) ? List.of("set session wait_timeout = 5", idleTransactionTimeout()) : List.of(); }
+
+@Override
     public Sql positionIn(String column, List<String> values) {
         return new Sql("field(" + column + ", ?".repeat(values.size()) + ")", values.toArray());
     }
@@ -261,16 +267,18 @@ record MySqlDialect() implements Dialect {
     }
 
     /**
-     * By default, the drivers count a duplicate like an inserted row. So a duplicate is reported through {@code last_insert_id}, with the value that the session already has if there is one.
+     * By default, the drivers count a duplicate like an inserted row.
      */
     @Override
     public int insertIfAbsent(JdbcOperations jdbc, Sql insert) {
-        String upsert = insert.text()
-                + " on duplicate key update id = if(last_insert_id(greatest(last_insert_id(), 1)), id, id)";
+        return executeUnlessRefused(jdbc, new Sql("").add(insert).add(" on duplicate key update id = if(" + REFUSAL + ", id, id)")); }
+
+/** Returns the update count, or 0 if the statement has evaluated {@link #REFUSAL}. */
+private static int executeUnlessRefused(JdbcOperations jdbc, Sql upsert) {
         return Objects.requireNonNull(jdbc.execute(
-                connection -> connection.prepareStatement(upsert, Statement.RETURN_GENERATED_KEYS),
+                connection -> connection.prepareStatement(upsert.text(), Statement.RETURN_GENERATED_KEYS),
                 (PreparedStatement statement) -> {
-                    new ArgumentPreparedStatementSetter(insert.values()).setValues(statement);
+                    new ArgumentPreparedStatementSetter(upsert.values()).setValues(statement);
                     int count = statement.executeUpdate();
                     try (ResultSet duplicate = statement.getGeneratedKeys()) {
                         return duplicate.next() ? 0 : count;
@@ -284,11 +292,8 @@ record MySqlDialect() implements Dialect {
      */
     @Override
     public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        String upsert = mark.insertSql("", "last_insert_id(?)")
-                + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), last_insert_id(values(%1$s)), %1$s + last_insert_id(0))"
-                        .formatted(mark.column(), mark.operator())
-                + mark.usedAtAssignment("", "values(used_at)");
-        return executeForLastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
+        String upsert = mark.insertSql("") + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), values(%1$s), if(%3$s, %1$s, %1$s))".formatted(mark.column(), mark.operator(), REFUSAL);
+return executeUnlessRefused(jdbc, new Sql(upsert, mark.values().toArray())) != 0
                 // With useAffectedRows, the driver returns nothing if the row already had this number
                 || (mark.operator().equals("<=")
                         && lockHighWaterMark(jdbc, mark).contains(mark.number()));
@@ -307,23 +312,9 @@ record MySqlDialect() implements Dialect {
                         .replace("`", "``") + "`." + table;
     }
 
-    /** Waits as long as for a row. */
-    @Override
-    public boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
-        if (!Integer.valueOf(1)
-                .equals(jdbc.queryForObject("select get_lock(?, @@innodb_lock_wait_timeout)", Integer.class, digest))) {
-            throw new CannotAcquireLockException(
-                    "The transaction of an earlier holder of a fenced lock has not ended in time. Repeat this transaction.");
-        }
-        return true;
-    }
+    @Override public String writeCountersQuery() { return "show session status where variable_name regexp '^Com_(insert|update|delete|replace|load)'"; }
 
-    @Override
-    public Sql releaseAdvisoryLock(String digest) {
-        return new Sql("do release_lock(?)", digest);
-    }
-
-    /** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */
+/** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */
     private static long executeForLastInsertId(JdbcOperations jdbc, Sql update) {
         return Objects.requireNonNull(jdbc.execute(
                 connection -> connection.prepareStatement(update.text(), Statement.RETURN_GENERATED_KEYS),

@@ -16,7 +16,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +27,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
-import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -242,7 +240,7 @@ public record PostgresDialect() implements Dialect {
         return HAS_DRIVER
                 && Boolean.TRUE.equals(
                         jdbc.execute((Connection connection) -> connection.isWrapperFor(PGConnection.class)
-                                && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0));
+                                && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0 && !DriverTransactionStatus.isParsedByPool(connection)));
     }
 
     /**
@@ -390,15 +388,8 @@ public record PostgresDialect() implements Dialect {
 
     @Override
     public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        return jdbc.update(
-                        mark.insertSql(" as mark", "?") + raiseOnConflict(mark),
-                        mark.values().toArray())
-                == 1;
-    }
-
-    private static String raiseOnConflict(HighWaterMarkUpdate mark) {
-        return " on conflict (id) do update set %1$s = excluded.%1$s%3$s where mark.%1$s %2$s excluded.%1$s"
-                .formatted(mark.column(), mark.operator(), mark.usedAtAssignment("mark.", "excluded.used_at"));
+        String onConflict = " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s".formatted(mark.column(), mark.operator());
+return jdbc.update(mark.insertSql(" as mark") + onConflict, mark.values().toArray()) == 1;
     }
 
     @Override
@@ -424,33 +415,9 @@ public record PostgresDialect() implements Dialect {
                 .isEmpty();
     }
 
-    /**
-     * Commits without a flush: if a crash loses a token, its commit is refused. Only a row that an open transaction has
-     * inserted cannot be skipped, so the wait for it is short.
-     */
-    @Override
-    public List<String> raiseHighWaterMarks(JdbcOperations jdbc, List<HighWaterMarkUpdate> marks) {
-        HighWaterMarkUpdate first = marks.get(0);
-        String columns = String.join(", ", first.columns());
-        String sameRow = "select from " + first.table() + " stored where stored.id = asked.id";
-        Sql upsert = new Sql("insert into " + first.table() + " as mark (" + columns + ") select * from (")
-                .add(insertRows(marks.stream().map(HighWaterMarkUpdate::values).toList()))
-                .add(") as asked(" + columns + ") where exists (" + sameRow + " for update skip locked) or not exists ("
-                        + sameRow + " offset 0)" + raiseOnConflict(first) + " returning id");
-        String settings = "select set_config('lock_timeout', '50ms', true)" + USE_INDEX + ASYNCHRONOUS_COMMIT;
-        return queryAfterSetting(jdbc, new Sql(settings + "; ").add(upsert));
-    }
-
-    /** Above {@code READ COMMITTED} it does not wait, because the statement takes the snapshot before the wait. */
-    @Override
-    public boolean takeAdvisoryLock(JdbcOperations jdbc, String digest) {
-        long key = HexFormat.fromHexDigitsToLong(digest, 0, 16);
-        String lock = "select case when current_setting('transaction_isolation') like 'read%'"
-                + " then cast(pg_advisory_xact_lock(?) as text) = '' else pg_try_advisory_xact_lock(?) end";
-        if (!Boolean.TRUE.equals(jdbc.queryForObject(lock, Boolean.class, key, key))) {
-            throw new CannotAcquireLockException(
-                    "The transaction of an earlier holder of a fenced lock has not ended. Repeat this transaction.");
-        }
-        return true;
-    }
+    @Override public String writeCountersQuery() {
+return "select case when txid_current_if_assigned() is null then '' when current_setting('track_counts') = 'off'"
++ " then concat(random()) else (select concat(sum(pg_stat_get_xact_tuples_inserted(relation)"
++ " + pg_stat_get_xact_tuples_updated(relation) + pg_stat_get_xact_tuples_deleted(relation)))"
++ " from pg_locks where pid = pg_backend_pid() and mode = 'RowExclusiveLock') end"; }
 }

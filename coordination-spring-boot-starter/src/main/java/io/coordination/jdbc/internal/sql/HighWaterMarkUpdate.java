@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.sql;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcOperations;
 
@@ -13,16 +12,7 @@ import org.springframework.jdbc.core.JdbcOperations;
  */
 public record HighWaterMarkUpdate(String table, List<String> columns, List<Object> values, String operator) {
 
-    /** An optional column that rises with each update; see {@code FenceRows}. */
-    public static final String USED_AT = "used_at";
-
-    public HighWaterMarkUpdate withUsedAt(long millis) {
-        List<String> allColumns = new ArrayList<>(columns);
-        List<Object> allValues = new ArrayList<>(values);
-        allColumns.add(1, USED_AT);
-        allValues.add(1, millis);
-        return new HighWaterMarkUpdate(table, allColumns, allValues, operator);
-    }
+    
 
     public String id() {
         return (String) values.get(0);
@@ -36,35 +26,12 @@ public record HighWaterMarkUpdate(String table, List<String> columns, List<Objec
         return values.get(values.size() - 1);
     }
 
-    /**
-     * Builds the insert statement.
-     *
-     * @param number the SQL expression for the last parameter
-     */
-    public String insertSql(String alias, String number) {
-        return "insert into " + table + alias + " (" + String.join(", ", columns) + ") values ("
-                + "?, ".repeat(values.size() - 1) + number + ")";
-    }
+    public String insertSql(String alias) {
+return "insert into " + table + alias + " (" + String.join(", ", columns) + ") values (" + "?, ".repeat(values.size() - 1) + "?)"; }
 
-    /**
-     * Returns the further assignment that raises {@link #USED_AT}, or an empty string.
-     *
-     * @param stored the qualifier for columns of the stored row
-     * @param inserted the SQL expression for the new value
-     */
-    public String usedAtAssignment(String stored, String inserted) {
-        return columns.contains(USED_AT)
-                ? ", used_at = greatest(coalesce(" + stored + "used_at, 0) + 1, " + inserted + ")"
-                : "";
-    }
-
-    public boolean update(JdbcOperations jdbc) {
-        Sql sql = new Sql("update " + table + " set " + column() + " = ?", number());
-        if (columns.contains(USED_AT)) {
-            sql.add(usedAtAssignment("", "cast(? as bigint)"), values.get(1));
-        }
-        sql.add(" where id = ? and " + column() + " " + operator + " ?", id(), number());
-        return jdbc.update(sql.text(), sql.values()) == 1;
+public boolean update(JdbcOperations jdbc) {
+String sql = "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + operator + " ?";
+return jdbc.update(sql, number(), id(), number()) == 1;
     }
 
     /** Returns the stored number, or an empty list if the row does not exist. */

@@ -53,7 +53,11 @@ public final class HibernateTransaction implements TransactionObserver {
         return session.isTransactionInProgress();
     }
 
-    /** Returns false if the application flushes by hand, or if an entity listener is running. */
+    boolean isConnected() { return session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected(); }
+
+boolean mayHaveChanges() { return isBusy(session) || session.isDirty(); }
+
+/** Returns false if the application flushes by hand, or if an entity listener is running. */
     boolean mayFlush() {
         return session.getHibernateFlushMode() != FlushMode.MANUAL && !isBusy(session);
     }

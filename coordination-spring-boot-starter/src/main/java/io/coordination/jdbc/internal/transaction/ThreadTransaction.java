@@ -92,9 +92,8 @@ public final class ThreadTransaction {
 
     private ThreadTransaction(@Nullable DefaultTransactionStatus status) {
         this.status = status;
-        this.connection =
-                !HAS_JDBC ? null : status == null ? TransactionConnection.find() : TransactionConnection.of(status);
         this.hibernate = HAS_HIBERNATE && status != null ? HibernateTransaction.find(this::isSessionOfOuter) : null;
+this.connection = !HAS_JDBC ? null : status == null ? TransactionConnection.find() : TransactionConnection.of(status, hibernate);
         this.rollbackWatch = new RollbackWatch(isReadOnly ? null : connection, status != null);
     }
 

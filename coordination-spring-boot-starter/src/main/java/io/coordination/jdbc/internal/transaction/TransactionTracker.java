@@ -27,8 +27,7 @@ public final class TransactionTracker implements TransactionExecutionListener, T
     /** Prepares the transactions that begin on a thread. */
     public interface BeginListener {
 
-        /** Called before the transaction has a connection. An exception reaches the caller. */
-        void beforeBegin(DefaultTransactionStatus status);
+        
 
         /** An exception rolls the transaction back, and reaches the caller. */
         void afterBegin(ThreadTransaction transaction);
@@ -88,12 +87,7 @@ public final class TransactionTracker implements TransactionExecutionListener, T
                 && equals(listeners.get(listeners.size() - 1));
     }
 
-    @Override
-    public void beforeBegin(TransactionExecution execution) {
-        if (execution instanceof DefaultTransactionStatus status && isTrackable(status)) {
-            beginListeners.forEach(listener -> listener.beforeBegin(status));
-        }
-    }
+    
 
     private static boolean isTrackable(DefaultTransactionStatus status) {
         return status.isNewTransaction() && status.isNewSynchronization();

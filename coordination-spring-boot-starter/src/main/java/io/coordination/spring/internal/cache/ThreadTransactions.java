@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.util.ClassUtils;
 
@@ -48,8 +47,7 @@ final class ThreadTransactions implements CacheTransactions, TransactionTracker.
         }
     }
 
-    @Override
-    public void beforeBegin(DefaultTransactionStatus status) {}
+    
 
     @Override
     public void afterBegin(ThreadTransaction transaction) {

@@ -5,7 +5,6 @@ import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.ConfigurableTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
 
 /**
  * Tells {@link TransactionFences} when any transaction manager begins a transaction. Both are collected as they are
@@ -25,13 +24,7 @@ public final class FencedManagers implements BeanPostProcessor, TransactionTrack
         return bean;
     }
 
-    @Override
-    public void beforeBegin(DefaultTransactionStatus status) {
-        TransactionFences known = fences;
-        if (known != null) {
-            known.beforeBegin(status);
-        }
-    }
+    
 
     @Override
     public void afterBegin(ThreadTransaction transaction) {

@@ -1,9 +1,11 @@
 package io.coordination.spring.internal.fencing;
 
+import java.util.concurrent.atomic.AtomicReference;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.spring.internal.transaction.DeclaredTransactions;
 import java.lang.reflect.Method;
 import java.util.List;
+import io.coordination.spring.internal.fencing.TransactionFences.Use;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +33,8 @@ public final class JdbcMethodFencing implements MethodFencing {
         if (!writes && !method.isRequired()) {
             return;
         }
-        try {
-            String obstacle = findObstacle(method, attribute != null);
-            if (obstacle != null) {
-                method.reportObstacle(obstacle, problems);
-            }
-        } catch (IllegalStateException missingTable) {
-            problems.add(missingTable.getMessage() + " Or set fenced = false.");
-        }
+        String obstacle = findObstacle(method, attribute != null);
+if (obstacle != null) { method.reportObstacle(obstacle, problems); }
     }
 
     private @Nullable String findObstacle(FencedMethod method, boolean isTransactional) {
@@ -48,21 +44,22 @@ public final class JdbcMethodFencing implements MethodFencing {
         if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length == 0) {
             return "only JDBC and JPA transactions can be fenced, and there is no DataSource.";
         }
-        if (!fences.isConnected()) {
+        if (fences.threadLeases().isEmpty()) {
             return "only the starter's own DistributedLockManager fences transactions.";
         }
-        return fences.store().prepare() ? null : "only PostgreSQL, MariaDB, MySQL and H2 are supported.";
+        return fences.database().findObstacle();
     }
 
-    @Override
-    public @Nullable Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
+    @Override public void declareUnfenced(String lockName) { fences.unfencedNames.add(lockName); }
+
+@Override public Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
         TransactionAttribute attribute = transactions.find(method, targetClass);
-        if (attribute == null || !DeclaredTransactions.suspendsCallers(attribute)) {
-            return null;
-        }
-        return () -> {
-            ThreadTransaction callers = ThreadTransaction.open();
-            return callers == null ? () -> {} : TransactionFence.of(callers).expectSuspension();
+        Use use = attribute != null && DeclaredTransactions.suspendsCallers(attribute) ? Use.OUTSIDE : Use.UNTIL_COMMIT;
+return () -> {
+ThreadTransaction callers = ThreadTransaction.open();
+AtomicReference<Use> next = callers == null ? new AtomicReference<>() : TransactionFences.nextUse(callers);
+next.set(use);
+return () -> next.set(Use.FROM_CODE);
         };
     }
 }

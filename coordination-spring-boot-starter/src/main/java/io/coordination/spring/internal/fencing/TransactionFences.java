@@ -1,187 +1,165 @@
 package io.coordination.spring.internal.fencing;
 
-import io.coordination.jdbc.internal.transaction.FenceStore;
-import io.coordination.jdbc.internal.transaction.FenceStore.Protection;
-import io.coordination.jdbc.internal.transaction.ThreadTransaction;
-import io.coordination.lock.Lease;
-import io.coordination.lock.LockedWorkListener;
+import java.util.concurrent.atomic.AtomicReference;
+import org.springframework.beans.BeansException;
+import java.util.function.BiConsumer;
+import java.util.concurrent.ConcurrentHashMap;
+import java.sql.Connection;
+import java.util.function.Consumer;
+import io.coordination.jdbc.internal.fence.FenceDatabase;
+import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.FencingListener;
-import java.util.ArrayList;
+import io.coordination.lock.Lease;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.core.Ordered;
-import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
-import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.coordination.runtime.SanitizingLogger;
+import java.util.Set;
+import java.util.function.Supplier;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.fence.TransactionFence;
 
-/**
- * Fences each read-write transaction that begins under a fenced lease, or in which such a lease is acquired.
- * Thread-safe.
- */
-public final class TransactionFences implements FencingListener, LockedWorkListener, Ordered {
+/** Fences each transaction that begins under a fenced lease, or in which such a lease is acquired. Thread-safe. */
+public final class TransactionFences implements FencingListener, TransactionFence.Problems {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
+    private static final int MAX_WARNINGS = 1_000;
 
-    private final Supplier<FenceStore> store;
-    private final Supplier<Optional<LoadedEntities>> entities;
+    /** How the next lease that a transaction's thread acquires is used. */
+    enum Use {
+        /** It may be released before the commit. */
+        FROM_CODE,
+        /** An annotated method leaves it to the transaction. */
+        UNTIL_COMMIT,
+        /** An annotated method suspends the transaction. */
+        OUTSIDE
+    }
+
+    private final Supplier<FenceDatabase> lookup;
+    private final Consumer<Lease> retainer;
     private final boolean isDefault;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private volatile @Nullable Supplier<List<Lease>> leasesOfThread;
+    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
-    /** The leases whose tokens this thread has stored for its next transaction. */
-    private final ThreadLocal<@Nullable Raised> raised = new ThreadLocal<>();
+    /** The locks for which an annotation switches fencing off. */
+    final Set<String> unfencedNames = ConcurrentHashMap.newKeySet();
 
-    /** @param hasCurrentEntities whether the thread's entities were re-read afterwards */
-    private record Raised(List<Lease> leases, boolean hasCurrentEntities) {}
+    private volatile @Nullable FenceDatabase database;
+    private volatile @Nullable ThreadLeases threadLeases;
 
-    /** @param isDefault whether all locks are fenced, in which case an unsupported database is no error */
-    public TransactionFences(
-            Supplier<FenceStore> store, Supplier<Optional<LoadedEntities>> entities, boolean isDefault) {
-        this.store = store;
-        this.entities = entities;
+    /**
+     * @param retainer keeps a lease until the thread's transaction has ended
+     * @param isDefault whether all locks are fenced, in which case an unsupported database is no error
+     */
+    public TransactionFences(Supplier<FenceDatabase> lookup, Consumer<Lease> retainer, boolean isDefault) {
+        this.lookup = lookup;
+        this.retainer = retainer;
         this.isDefault = isDefault;
     }
 
     @Override
-    public void connect(Supplier<List<Lease>> ofCallingThread) {
-        leasesOfThread = ofCallingThread;
-    }
+    public void connect(ThreadLeases leases) { threadLeases = leases; }
 
-    /** Returns false if the application has defined a lock manager of its own. */
-    boolean isConnected() {
-        return leasesOfThread != null;
-    }
+    /** Empty if the application has defined a lock manager of its own. */
+    Optional<ThreadLeases> threadLeases() { return Optional.ofNullable(threadLeases); }
 
-    FenceStore store() {
-        return store.get();
-    }
-
-    private List<Lease> leasesToFence(@Nullable ThreadTransaction outer) {
-        Supplier<List<Lease>> supplier = leasesOfThread;
-        List<Lease> leases = supplier == null ? List.of() : supplier.get();
-        return leases.isEmpty() || outer == null
-                ? leases
-                : leases.stream()
-                        .filter(lease -> !TransactionFence.isHandledBy(outer, lease))
-                        .toList();
-    }
-
-    // ---- a lock inside a transaction
-
-    @Override
-    public void beforeWork(List<Lease> leases) {
-        ThreadTransaction transaction = ThreadTransaction.open();
-        if (transaction == null) {
-            return;
+    FenceDatabase database() {
+        FenceDatabase known = database;
+        if (known == null) {
+            known = lookup.get();
+            database = known;
         }
-        TransactionFence fence = TransactionFence.of(transaction);
-        if (!fence.tryLeaveToInnerTransaction(leases) && !transaction.isReadOnly()) {
-            List<Lease> added = leases.stream()
-                    .filter(lease -> !fence.covers(lease) && !TransactionFence.isHandledBy(transaction.outer(), lease))
-                    .toList();
-            if (!added.isEmpty()) {
-                Protection protection = lock(transaction, added);
-                fence.addLocked(added, protection);
-                if (protection == Protection.SNAPSHOT_UNKNOWN) {
-                    throw unknownSnapshot(added.get(0));
-                }
-            }
-        }
+        return known;
     }
 
-    private static IllegalStateException unknownSnapshot(Lease lease) {
-        return new IllegalStateException("The lock " + lease.resource().name() + " must be acquired before this"
-                + " REPEATABLE READ transaction reads. It does not run in the application's default database, whose fence table would show whether another"
-                + " holder has committed since. So an update could be lost. Acquire the lock before the transaction"
-                + " begins, or use READ_COMMITTED.");
-    }
-
-    private Protection lock(ThreadTransaction transaction, List<Lease> leases) {
-        Protection protection;
-        try {
-            protection = store.get().lock(transaction, leases);
-        } catch (RuntimeException failure) {
-            // The statement may have aborted the transaction, and the caller may catch the exception
-            transaction.watch();
-            throw failure;
-        }
-        if (protection == Protection.UNSUPPORTED) {
-            reportUnsupported(leases.get(0));
-        }
-        return protection;
-    }
-
-    private void reportUnsupported(Lease lease) {
-        String problem = "The lock " + lease.resource().name() + " cannot fence its transaction. That needs PostgreSQL,"
-                + " MariaDB or MySQL, or H2 as the application's only DataSource, and a transaction manager that exposes"
-                + " its connection. Check the fencing token yourself, and set fenced = false.";
-        if (!isDefault) {
-            throw new IllegalStateException(problem);
-        }
-        if (hasWarned.compareAndSet(false, true)) {
-            log.warn("{} This is logged once.", problem);
-        }
-    }
-
-    // ---- a transaction inside a lock
-
-    /** Runs before the entities are re-read. */
-    @Override
-    public int getOrder() {
-        return HIGHEST_PRECEDENCE;
-    }
-
-    /**
-     * Stores the tokens early if entities are about to be re-read, so that the transaction need not read them again.
-     */
-    @Override
-    public void beforeWork(Lease lease) {
-        List<Lease> leases = ThreadTransaction.innermost() == null ? leasesToFence(null) : List.of();
-        LoadedEntities loaded = leases.isEmpty() ? null : entities.get().orElse(null);
-        if (loaded != null && loaded.exist()) {
-            raised.set(new Raised(store.get().raise(leases), true));
-        }
-    }
-
-    void beforeBegin(DefaultTransactionStatus status) {
-        if (status.isReadOnly() || !(status.getTransaction() instanceof JdbcTransactionObjectSupport)) {
-            return;
-        }
-        List<Lease> leases = leasesToFence(ThreadTransaction.innermost());
-        Raised earlier = raised.get();
-        if (!leases.isEmpty() && (earlier == null || !earlier.leases().containsAll(leases))) {
-            raised.set(new Raised(store.get().raise(leases), false));
-        }
+    static AtomicReference<Use> nextUse(ThreadTransaction transaction) {
+        return transaction.attribute(Use.class, unused -> new AtomicReference<>(Use.FROM_CODE));
     }
 
     void afterBegin(ThreadTransaction transaction) {
-        List<Lease> leases = transaction.isReadOnly() ? List.of() : leasesToFence(transaction.outer());
-        if (leases.isEmpty()) {
+        fence(transaction, threadLeases().map(ThreadLeases::list).orElse(List.of()), TransactionFence::beginUnder);
+    }
+
+    @Override
+    public void beforeWork(List<FenceableLease> leases) {
+        ThreadTransaction transaction = ThreadTransaction.open();
+        if (transaction == null || nextUse(transaction).get() == Use.OUTSIDE) {
+            raise(fenced(leases));
             return;
         }
-        Raised ahead = raised.get();
-        raised.remove();
-        List<Lease> remaining = new ArrayList<>(leases);
-        List<Lease> checked = ahead == null
-                ? List.of()
-                : leases.stream().filter(ahead.leases()::contains).toList();
-        if (!checked.isEmpty() && store.get().checkAtCommit(transaction, checked)) {
-            TransactionFence.of(transaction).addChecked(checked);
-            remaining.removeAll(checked);
+        Use use = nextUse(transaction).getAndSet(Use.FROM_CODE);
+        fence(transaction, leases, (fence, fenced) -> {
+            List<FenceableLease> added = fence.join(fenced);
+            if (use == Use.FROM_CODE) { fence.expectRelease(added); }
+        });
+    }
+
+    private void raise(List<FenceableLease> fenced) {
+        try {
+            if (!fenced.isEmpty()) { database().raiser().beforeWork(fenced); }
+        } catch (BeansException startingOrClosing) {
+            log.debug("The database is not available yet, so the first transaction raises the token", startingOrClosing);
         }
-        if (!remaining.isEmpty()) {
-            Protection protection = lock(transaction, remaining);
-            // Not every driver can tell that the transaction has not read yet
-            TransactionFence.of(transaction)
-                    .addLocked(remaining, protection == Protection.SNAPSHOT_UNKNOWN ? Protection.CURRENT : protection);
+    }
+
+    /** Called before the starter reads entities again. */
+    public void beforeRead(Connection connection) {
+        List<FenceableLease> fenced = fenced(threadLeases().filter(any -> ThreadTransaction.current() == null).map(ThreadLeases::list).orElse(List.of()));
+        if (!fenced.isEmpty()) { database().raiser().beforeRead(connection, fenced); }
+    }
+
+    private static List<FenceableLease> fenced(List<FenceableLease> leases) {
+        return leases.isEmpty() ? leases : leases.stream().filter(FenceableLease::isFenced).toList();
+    }
+
+    private void fence(ThreadTransaction transaction, List<FenceableLease> leases, BiConsumer<TransactionFence, List<FenceableLease>> add) {
+        for (FenceableLease lease : leases) {
+            if (!transaction.isReadOnly() && transaction.connection() != null && lease.ignoresConfiguredFencing() && !unfencedNames.contains(lease.resource().name())) {
+                warnOnce(lease, "is configured as fenced, but a transaction runs under it with unfenced LockOptions, and"
+                        + " can lose an update. Start from DistributedLockManager.optionsFor instead of"
+                        + " LockOptions.defaults(), or set coordination.locks.names.<name>.fenced=false.");
+            }
         }
-        LoadedEntities loaded = entities.get().orElse(null);
-        if (loaded != null && (ahead == null || !ahead.hasCurrentEntities() || !remaining.isEmpty())) {
-            loaded.reread(leases.get(leases.size() - 1));
+        List<FenceableLease> fenced = fenced(leases);
+        TransactionFence fence = fenced.isEmpty() ? null : TransactionFence.of(database(), transaction, this);
+        if (fence != null) {
+            add.accept(fence, fenced);
+        } else if (!fenced.isEmpty() && !transaction.isReadOnly() && (transaction.flushesInCommit() || database().isUsedBy(transaction))) {
+            onUnsupported(fenced.get(0));
+        } else {
+            raise(fenced);
+        }
+    }
+
+    @Override
+    public void beforeRelease(FenceableLease lease) {
+        ThreadTransaction transaction = database == null ? null : ThreadTransaction.open();
+        TransactionFence fence = transaction == null ? null : TransactionFence.of(database(), transaction, this);
+        try {
+            if (fence != null && !fence.tryRemove(lease)) { retainer.accept(lease); }
+        } catch (RuntimeException lost) {
+            log.debug("A transaction cannot keep its lease, so its commit fails", lost);
+        }
+    }
+
+    @Override
+    public void onUnsupported(Lease lease) {
+        String problem = "cannot fence its transaction. That needs PostgreSQL, MariaDB or MySQL, or H2 with the fence table,"
+                + " and a transaction manager that exposes its connection. Check the fencing token yourself, and set"
+                + " fenced = false.";
+        if (!isDefault) { throw new IllegalStateException("The lock " + lease.resource().name() + " " + problem); }
+        warnOnce(lease, problem);
+    }
+
+    @Override
+    public void onLateRouting(Lease lease) {
+        warnOnce(lease, "has a transaction that chose its database after it began. That transaction could not wait for the"
+                + " delayed commit of an earlier holder. Choose the tenant before the transaction begins.");
+    }
+
+    private void warnOnce(Lease lease, String problem) {
+        if (warnings.size() < MAX_WARNINGS && warnings.add(lease.resource().name() + problem)) {
+            log.warn("The lock {} {} This is logged once.", lease.resource().name(), problem);
         }
     }
 }

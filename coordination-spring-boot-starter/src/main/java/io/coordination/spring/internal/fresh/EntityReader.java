@@ -1,5 +1,7 @@
 package io.coordination.spring.internal.fresh;
 
+import java.sql.Connection;
+import java.util.function.Consumer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,7 @@ final class EntityReader {
     /**
      * Makes the entities current, or records in each why that was not possible. Leaves the caller's transaction intact.
      */
-    static void reread(SessionImplementor session, List<LoadedEntity> entities) {
+    static void reread(SessionImplementor session, List<LoadedEntity> entities, Consumer<Connection> beforeRead) {
         if (entities.isEmpty()) {
             return;
         }
@@ -23,7 +25,7 @@ final class EntityReader {
         UnverifiedEntities.of(session)
                 .whileReading(() -> SessionConnections.read(
                         session,
-                        reader -> {
+                        reader -> { beforeRead.accept(reader.connection());
                             try (EntityRowComparator comparator =
                                     new EntityRowComparator(session, reader.connection(), entities.size())) {
                                 for (List<LoadedEntity> sameType : byType.values()) {

@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.fresh;
 
+import java.util.function.Consumer;
 import io.coordination.jdbc.internal.transaction.HibernateTransaction;
 import io.coordination.lock.Lease;
 import java.sql.Connection;
@@ -20,8 +21,9 @@ final class HibernateSessionRefresher {
 
     private final StaleReadWarnings warnings;
     private final TransactionSnapshotChecker snapshots;
+private final Consumer<Connection> beforeRead;
 
-    HibernateSessionRefresher(StaleReadWarnings warnings, TransactionSnapshotChecker snapshots) {
+    HibernateSessionRefresher(StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, Consumer<Connection> beforeRead) { this.beforeRead = beforeRead;
         this.warnings = warnings;
         this.snapshots = snapshots;
     }
@@ -30,8 +32,7 @@ final class HibernateSessionRefresher {
         return delegate instanceof SessionImplementor;
     }
 
-    static boolean hasEntities(Object delegate) {
-        return ((SessionImplementor) delegate).getPersistenceContextInternal().getNumberOfManagedEntities() > 0;
+    private static boolean hasEntities(SessionImplementor session) { return session.getPersistenceContextInternal().getNumberOfManagedEntities() > 0;
     }
 
     void refresh(Object delegate, Lease lease) {
@@ -64,7 +65,7 @@ final class HibernateSessionRefresher {
         if (!selection.isComplete()) {
             warnings.report(StaleRead.TOO_MANY_ENTITIES, lease, limit);
         }
-        EntityReader.reread(session, selection.entities());
+        EntityReader.reread(session, selection.entities(), beforeRead);
         for (LoadedEntity entity : selection.entities()) {
             Staleness staleness = entity.staleness();
             unverified.update(entity.instance(), staleness == null && hasOldSnapshot ? Staleness.SNAPSHOT : staleness);

@@ -1,9 +1,10 @@
 package io.coordination.spring.internal.fresh;
 
+import java.sql.Connection;
+import java.util.function.Consumer;
 import io.coordination.jdbc.internal.transaction.EntityManagers;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockedWorkListener;
-import io.coordination.spring.internal.fencing.LoadedEntities;
 import jakarta.persistence.EntityManager;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +16,16 @@ import org.springframework.util.ClassUtils;
 /**
  * Finds the entity managers that open-in-view or a transaction has bound to the thread, and re-reads their entities.
  */
-public final class PersistenceContextRefresher implements LockedWorkListener, LoadedEntities {
+public final class PersistenceContextRefresher implements LockedWorkListener {
 
     private final StaleReadWarnings warnings;
     private final @Nullable HibernateSessionRefresher hibernateRefresher;
 
-    public PersistenceContextRefresher(StaleReadWarnings warnings, TransactionSnapshotChecker snapshots) {
+    public PersistenceContextRefresher(StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, Consumer<Connection> beforeRead) {
         this.warnings = warnings;
         this.hibernateRefresher =
                 ClassUtils.isPresent("org.hibernate.Session", PersistenceContextRefresher.class.getClassLoader())
-                        ? new HibernateSessionRefresher(warnings, snapshots)
+                        ? new HibernateSessionRefresher(warnings, snapshots, beforeRead)
                         : null;
     }
 
@@ -42,20 +43,7 @@ public final class PersistenceContextRefresher implements LockedWorkListener, Lo
         }
     }
 
-    @Override
-    public boolean exist() {
-        return hibernateRefresher != null
-                && sessions().stream()
-                        .anyMatch(session -> HibernateSessionRefresher.isSession(session)
-                                && HibernateSessionRefresher.hasEntities(session));
-    }
-
-    @Override
-    public void reread(Lease lease) {
-        if (exist()) {
-            beforeWork(lease);
-        }
-    }
+    
 
     private void refresh(HibernateSessionRefresher refresher, Object session, Lease lease) {
         try {

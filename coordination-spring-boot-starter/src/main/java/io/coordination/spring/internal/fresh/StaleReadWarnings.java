@@ -46,7 +46,7 @@ public final class StaleReadWarnings {
                         cause);
             }
         };
-        if (ThreadTransaction.current() != null) {
+        if (ThreadTransaction.current() != null && kind != StaleRead.FENCED_SNAPSHOT) {
             TransactionSynchronizationManager.registerSynchronization(new DeferredWarning(key, lease, warning));
         } else {
             warning.run();

@@ -140,7 +140,7 @@ final class StaleWriteGuard
             return;
         }
         LoadedEntity entity = new LoadedEntity(session, instance, entry);
-        EntityReader.reread(session, List.of(entity));
+        EntityReader.reread(session, List.of(entity), connection -> {});
         Staleness staleness = entity.staleness();
         if (staleness == null && !SessionConnections.mayReadSnapshot(session)) {
             unverified.remove(instance);

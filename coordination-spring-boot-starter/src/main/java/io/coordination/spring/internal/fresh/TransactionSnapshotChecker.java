@@ -5,7 +5,7 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockedWorkListener;
-import io.coordination.spring.internal.fencing.TransactionFence;
+import io.coordination.jdbc.internal.fence.TransactionFence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -14,10 +14,7 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/**
- * Warns if the caller's transaction reads from a snapshot that is older than the lock. A fenced lock checks that
- * instead.
- */
+/** Warns if the caller's transaction reads from a snapshot that is older than the lock. */
 public final class TransactionSnapshotChecker implements LockedWorkListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -50,7 +47,7 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
         try {
             if (TransactionConnection.isUnusedLazyProxy(connection)
                     || connection.getAutoCommit()
-                    || TransactionFence.hasCurrentSnapshot(lease)) {
+                    ) {
                 return false;
             }
             int isolation = IsolationLevels.ofExistingSnapshot(source, connection);
@@ -58,7 +55,7 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
                 return false;
             }
             warnings.report(
-                    StaleRead.SNAPSHOT,
+                    TransactionFence.isNewerThanSnapshot(lease.resource(), lease.token()) ? StaleRead.FENCED_SNAPSHOT : StaleRead.SNAPSHOT,
                     lease,
                     isolation == Connection.TRANSACTION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE READ");
         } catch (SQLException failure) {

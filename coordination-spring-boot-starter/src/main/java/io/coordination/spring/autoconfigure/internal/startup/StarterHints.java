@@ -21,7 +21,8 @@ import org.springframework.util.ClassUtils;
 public final class StarterHints implements RuntimeHintsRegistrar {
 
     private static final List<String> OPTIONAL_LIBRARY_CLASSES = List.of(
-            "com.fasterxml.jackson.databind.ObjectMapper",
+            "com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl",
+"com.fasterxml.jackson.databind.ObjectMapper",
             "com.zaxxer.hikari.HikariCredentialsProvider",
             "com.zaxxer.hikari.HikariDataSource",
             "io.lettuce.core.RedisClient",

@@ -135,11 +135,12 @@ public final class AnnotatedMethods implements JobFinder {
             throw new InvalidAnnotationException(
                     problems.stream().map(problem -> location + ": " + problem).toList());
         }
-        if (Signatures.isCoroutine(method)) {
+        declareUnfencedLocks(annotated);
+if (Signatures.isCoroutine(method)) {
             return CoroutineCall.of(method, annotated);
         }
         MethodCall call = warnIfOnlyLocked(annotated, annotated.call(transaction));
-        Supplier<Runnable> aroundCall = annotated.isFenced() ? fencing.get().aroundCalls(method, targetClass) : null;
+        Supplier<Runnable> aroundCall = annotated.isFenced() || annotated.leader() != null ? fencing.get().aroundCalls(method, targetClass) : null;
         return aroundCall == null
                 ? call
                 : current -> {
@@ -168,22 +169,19 @@ public final class AnnotatedMethods implements JobFinder {
         return call;
     }
 
-    /** Adds the reasons why the method's locks cannot be fenced to {@code problems}. */
-    void validateFencing(AnnotatedMethod annotated, Class<?> targetClass, List<String> problems) {
-        LockedMethod lock = annotated.lock();
-        if (lock != null && annotated.isFenced()) {
-            boolean isRequired = lock.declaredLocks().stream().anyMatch(DeclaredLock::requiresFencing);
-            fencing.get()
-                    .validate(
-                            new MethodFencing.FencedMethod(
-                                    lock.method(),
-                                    targetClass,
-                                    isRequired,
-                                    lock.returnType().isPublisher() && !Signatures.isCoroutine(lock.method()),
-                                    Signatures.isCoroutine(lock.method())),
-                            problems);
-        }
-    }
+    private void declareUnfencedLocks(AnnotatedMethod annotated) {
+annotated.declaredLocks().stream().filter(lock -> !lock.options().fenced()).forEach(lock -> fencing.get().declareUnfenced(lock.name())); }
+
+/** Adds the reasons why the method's locks cannot be fenced to {@code problems}. */
+void validateFencing(AnnotatedMethod annotated, Method method, Class<?> targetClass, List<String> problems) {
+declareUnfencedLocks(annotated);
+LeaderMethod leader = annotated.leader();
+boolean isRequired = annotated.declaredLocks().stream().anyMatch(DeclaredLock::requiresFencing) || (leader != null && Boolean.TRUE.equals(leader.fenced()));
+if (isRequired || annotated.isFenced()) {
+boolean isCoroutine = Signatures.isCoroutine(method);
+boolean isPublisher = ReturnType.of(method, targetClass).isPublisher() && !isCoroutine;
+fencing.get().validate(new MethodFencing.FencedMethod(method, targetClass, isRequired, isPublisher, isCoroutine), problems);
+} }
 
     @Override
     public @Nullable Job find(ScheduledMethod method) {

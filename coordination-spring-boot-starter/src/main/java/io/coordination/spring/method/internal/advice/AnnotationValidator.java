@@ -166,7 +166,7 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
                     intercepted.put(method, annotated.summarize(method, type));
                 }
                 InactiveAnnotations.warnIfNotScheduled(method, location, beans);
-                annotatedMethods.validateFencing(annotated, type, methodProblems);
+                annotatedMethods.validateFencing(annotated, method, type, methodProblems);
                 defaultNames.check(annotated, method, beanName, location, methodProblems);
                 DurableMethod durable = annotated.operation() == null
                         ? null

@@ -1,5 +1,9 @@
 package io.coordination.spring.method.internal.lock;
 
+import io.coordination.lock.internal.FenceableLease;
+import io.coordination.election.Leadership;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseFrame;
 import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.LeaderOnly.Elsewhere;
 import io.coordination.election.InstanceCoordinator;
@@ -16,12 +20,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A method annotated with {@code @LeaderOnly}.
  *
+ * @param fenced null if the configuration decides
  * @param coordinator the coordinator, looked up on the first call
  */
 public record LeaderMethod(
-        String group, Elsewhere elsewhere, ReturnType returnType, Supplier<InstanceCoordinator> coordinator) {
+        String group, Elsewhere elsewhere, @Nullable Boolean fenced, ReturnType returnType, Supplier<InstanceCoordinator> coordinator) {
 
-    /** Returns a call that runs {@code inner} only on the leader. */
+    /** Returns the lease under which the method runs. */
+public Lease leaseOf(Leadership leadership) {
+return fenced != null && leadership.lease() instanceof FenceableLease lease ? lease.withFenced(fenced) : leadership.lease(); }
+
+/** Returns a call that runs {@code inner} only on the leader. */
     @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
     public MethodCall wrap(MethodCall inner) {
         return invocation -> {
@@ -29,7 +38,8 @@ public record LeaderMethod(
             try {
                 return coordinator.get().<@Nullable Object, Exception>callAsLeader(group, leadership -> {
                     started.set(true);
-                    return inner.call(invocation);
+                    LeaseFrame frame = fenced == null ? () -> {} : leaseOf(leadership).enter();
+try { return inner.call(invocation); } finally { frame.leave(); }
                 });
             } catch (NotLeaderException notLeader) {
                 if (started.get() || elsewhere == Elsewhere.FAIL) {
@@ -60,6 +70,6 @@ public record LeaderMethod(
             // Fails for an unknown group
             attributes.tryCreate("", () -> coordinator.get().status(group));
         }
-        return new LeaderMethod(group, annotation.elsewhere(), returnType, coordinator);
+        return new LeaderMethod(group, annotation.elsewhere(), attributes.readSingleValue("fenced", annotation.fenced()), returnType, coordinator);
     }
 }

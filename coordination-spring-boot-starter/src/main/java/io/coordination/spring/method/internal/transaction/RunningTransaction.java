@@ -1,5 +1,6 @@
 package io.coordination.spring.method.internal.transaction;
 
+import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.Lease;
 
 /** The transaction of the thread that calls an annotated method, if there is one. */
@@ -22,8 +23,8 @@ public interface RunningTransaction {
      */
     default void adoptSecondHandle(Lease lease) {
         Lease second = lease.reenter();
-        if (!adopt(second)) {
-            second.close();
-        }
-    }
+        if (adopt(second)) { markRetained(second); } else { second.close(); } }
+
+/** Declares that only the transaction still needs an adopted lease. */
+static void markRetained(Lease lease) { for (Lease handle : lease.byResource().values()) { if (handle instanceof FenceableLease fenceable) { fenceable.markRetained(); } } }
 }

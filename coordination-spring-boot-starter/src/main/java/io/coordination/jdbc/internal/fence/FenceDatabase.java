@@ -1,0 +1,259 @@
+package io.coordination.jdbc.internal.fence;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.coordination.jdbc.internal.connection.CachedRead;
+import java.util.Collections;
+import java.sql.Connection;
+import io.coordination.jdbc.internal.connection.ConnectionGroup;
+import org.springframework.dao.DataAccessException;
+import javax.sql.DataSource;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
+import java.time.Duration;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.FenceTable;
+import io.coordination.jdbc.internal.connection.KnownDataSources;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import io.coordination.jdbc.internal.schema.MissingTableException;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.coordination.jdbc.internal.connection.Origin;
+import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.connection.PendingLookupException;
+import io.coordination.runtime.SerialTask;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.schema.TableSet;
+import java.util.concurrent.ThreadLocalRandom;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.time.TimeSource;
+import java.util.WeakHashMap;
+import io.coordination.runtime.Workers;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.time.Scheduler;
+
+/** The database that has the fence table: that of the application, or the default one of its router. Thread-safe. */
+public final class FenceDatabase implements AutoCloseable {
+
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Duration RECHECK_DELAY = Duration.ofSeconds(10);
+
+    /** How a connection of the application relates to the table. */
+    enum Access {
+        /** It has the URL and the user of the starter's own connections. */
+        DIRECT,
+        /** It can read a table of that name, which may be a copy, or read-only. */
+        UNCERTAIN,
+        NONE
+    }
+
+    /** @param problem why the table is not used, or not fully; otherwise empty */
+    private record Setup(Origin origin, Dialect dialect, String login, @Nullable FenceRows rows, boolean canRaise, String problem) {}
+
+    final FenceTable table;
+    final FenceWaits waits;
+    final TokenRaiser raiser = new TokenRaiser(this);
+    
+private final @Nullable DataSource dataSource;
+private final TableSet tables;
+    private final @Nullable OwnConnections connections;
+    private final CachedRead<Setup> setup = new CachedRead<>(this::readSetup);
+    private final SerialTask recheck = SerialTask.standalone("Reading the fence table", "coordination-fences", this::recheck);
+    private final SerialTask sweeper;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final AtomicBoolean isDown = new AtomicBoolean();
+    private volatile @Nullable Setup latest;
+
+    /** By physical connection, because tenants may share a URL but not their privileges. */
+    private final Map<Connection, Access> accesses = Collections.synchronizedMap(new WeakHashMap<>());
+
+    public FenceDatabase(@Nullable DataSource dataSource, FenceTable table, FenceWaits waits, ConnectionGroup group, TimeSource time, Scheduler scheduler) {
+        this.dataSource = dataSource == null ? null : KnownDataSources.unwrapTransactionAwareProxy(dataSource);
+        this.table = table;
+        this.waits = waits;
+        this.tables = new TableSet(Feature.FENCE, table.name());
+        DataSource target = KnownDataSources.defaultTarget(dataSource);
+        this.connections = target == null ? null : new OwnConnections(target, table.name(), dialect -> null,
+                reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
+        this.sweeper = new SerialTask("Deleting the rows of fenced locks", this::sweep, Workers.onDemand("coordination-sweeper"), time, scheduler);
+        if (connections != null) {
+            connections.onSwitch(this::forget);
+            group.add(connections);
+            // Sweep soon, because an instance may not live for an hour
+            sweeper.requestAfter(Duration.ofSeconds(ThreadLocalRandom.current().nextInt(150, 450)));
+        }
+    }
+
+    public TokenRaiser raiser() { return raiser; }
+
+    /** Whether statements on the application's data source take part in the transaction. */
+public boolean isUsedBy(ThreadTransaction transaction) { return dataSource != null && ThreadTransaction.on(dataSource) == transaction; }
+
+Database outside() { return new Database(Objects.requireNonNull(connections), TIMEOUT, tables); }
+
+    private Setup readSetup() {
+        Origin origin = outside().origin();
+        Setup found = outside().call(jdbc -> {
+            FenceRows rows = null;
+            String problem = "";
+            boolean canRaise = false;
+            try {
+                rows = jdbc.dialect().isSupported() ? FenceRows.of(jdbc, table) : null;
+                if (rows != null && rows.hasUsedAt()) {
+                    rows.probeRaise(jdbc);
+                    canRaise = true;
+                } else if (rows != null) {
+                    problem = "The table " + table.name() + " lacks the column used_at, so its rows are never deleted. Run the starter's scripts for release 0.4.";
+                }
+            } catch (DataAccessException failure) {
+                if (SqlErrors.isTableUnusable(failure) || SqlErrors.isReadOnly(failure)) {
+                    rows = null;
+                } else if (!SqlErrors.isUnsupported(failure)) {
+                    throw failure;
+                }
+                problem = String.valueOf(tables.translateFailure(tables.explain(jdbc, failure), "").getMessage());
+            }
+            return new Setup(origin, jdbc.dialect(), jdbc.login(), rows, canRaise, problem);
+        });
+        Setup former = latest;
+        latest = found;
+        if (former == null || !former.login().equals(found.login()) || !Objects.equals(former.rows(), found.rows())) {
+            accesses.clear();
+        }
+        isDown.set(false);
+        return found;
+    }
+
+    private void forget() {
+        setup.forget();
+        latest = null;
+    }
+
+    /** Whether {@link #rows} and {@link #access} are valid. Takes no connection. */
+    boolean isKnown() {
+        Setup known = latest;
+        if (known != null && outside().isReplaced(known.origin())) { forget(); }
+        return connections == null || latest != null;
+    }
+
+    /** Reads the setup if it is unknown. Waits only briefly, because callers may hold all connections of the pool. */
+    void lookUp() {
+        if (!isKnown() && setup.tryGetUnless(any -> latest == null) == null) {
+            throw new PendingLookupException(table.name(), setup);
+        }
+    }
+
+    /** Like {@link #lookUp()}, but usually needs no further connection of the pool. */
+    void lookUp(Session caller) {
+        if (connections != null && !isKnown() && connections.verifyAgainst(caller)) { readSetup(); }
+        lookUp();
+    }
+
+    /** Returns why transactions in this database cannot be fenced. Returns null if they can, or if it does not respond. */
+    public @Nullable String findObstacle() {
+        try {
+            Setup found = connections == null || isDown.get() ? null : setup.get();
+            if (found != null && found.rows() == null && !AdvisoryLocks.existIn(found.dialect()) && !KnownDataSources.isRouted(dataSource)) {
+                return found.dialect().isSupported() ? found.problem() : "only PostgreSQL, MariaDB, MySQL and H2 are supported.";
+            }
+            warnOfFallback();
+        } catch (DataAccessException unavailable) {
+            isDown.set(true);
+            log.debug("The database of fenced locks does not respond yet", unavailable);
+        }
+        return null;
+    }
+
+    void warnOfFallback() {
+        Setup known = latest;
+        if (known != null && !known.problem().isEmpty() && hasWarned.compareAndSet(false, true)) {
+            log.warn("Fenced locks fall back to advisory locks, which protect only reads in transactions. {}", known.problem());
+        }
+    }
+
+    @Nullable FenceRows rows() {
+        Setup known = latest;
+        return known == null ? null : known.rows();
+    }
+
+    /** Returns null unless tokens can be raised without the pool. */
+    @Nullable FenceRows raisableRows() {
+        Setup known = latest;
+        if (known == null || connections == null || !known.dialect().isSupported()) { return null; }
+        if (known.canRaise() && connections.bypassesPool()) { return known.rows(); }
+        recheck.requestAfter(RECHECK_DELAY);
+        return null;
+    }
+
+    /** Whether the data source would give the calling thread a connection of this database's pool. */
+    boolean isSelectedBy(DataSource source) {
+        Setup known = latest;
+        return known != null && known.origin().isKnown() && known.origin().equals(Origin.of(source));
+    }
+
+    Access access(Session caller) {
+        Connection physical = DriverTransactionStatus.unwrap(caller.connection());
+        Access access = accesses.get(physical);
+        Setup known = latest;
+        if (access == null && known != null && !known.origin().isKnown() && !known.login().equals(caller.login())) {
+            // Behind a data source of an unknown kind, only this shows that the pool may have been replaced
+            setup.tryGetUnless(any -> true);
+        }
+        lookUp(caller);
+        known = latest;
+        FenceRows rows = known == null ? null : known.rows();
+        if (known == null || rows == null || !caller.dialect().equals(known.dialect())) { return Access.NONE; }
+        if (access == null) {
+            boolean isDirect = known.login().equals(caller.login());
+            boolean reaches = (isDirect && !KnownDataSources.isRouted(dataSource)) || caller.dialect().reachesTable(caller, rows.table(), rows.catalog());
+            access = !reaches ? Access.NONE : isDirect ? Access.DIRECT : Access.UNCERTAIN;
+            accesses.put(physical, access);
+        }
+        return access;
+    }
+
+    /** Whether the last call has failed. If so, the database is tried again in the background. */
+    boolean isDown() {
+        if (isDown.get()) { recheck.requestAfter(Duration.ofMillis(200)); }
+        return isDown.get();
+    }
+
+    void onFailure(RuntimeException failure) {
+        if (failure instanceof MissingTableException) { forget(); }
+        if (isDown.compareAndSet(false, true)) {
+            log.warn("A fencing token could not be stored in the table {}. Until that works again, each transaction stores"
+                    + " its token when it begins, and earlier reads are not protected: {}", table.name(), failure.toString());
+        }
+        recheck.request();
+    }
+
+    private void recheck() {
+        try {
+            setup.refresh();
+        } catch (RuntimeException unavailable) {
+            log.debug("The database of fenced locks does not respond", unavailable);
+        }
+    }
+
+    /** Deletes the rows of locks that are no longer used. */
+    public void sweep() {
+        sweeper.requestAfter(Duration.ofMinutes(ThreadLocalRandom.current().nextInt(30, 90)));
+        try {
+            Optional.ofNullable(rows()).ifPresent(rows -> rows.sweep(outside()));
+        } catch (RuntimeException failure) {
+            log.warn("Old rows of fenced locks could not be deleted; retrying in about an hour: {}", failure.toString());
+        }
+    }
+
+    @Override
+    public void close() {
+        sweeper.cancel();
+        recheck.cancel();
+        if (connections != null) { connections.close(); }
+    }
+}

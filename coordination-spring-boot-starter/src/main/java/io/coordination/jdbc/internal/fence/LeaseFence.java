@@ -1,0 +1,61 @@
+package io.coordination.jdbc.internal.fence;
+
+import java.time.Duration;
+import io.coordination.lock.internal.FenceableLease;
+import java.util.HexFormat;
+import io.coordination.lock.LeaseState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.coordination.lock.StaleTokenException;
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.fence.FenceRows.Row;
+
+
+/** The state of fencing for one grant, which all its transactions share. Thread-safe. */
+final class LeaseFence {
+
+    /** Keeps the row of a long lease from being deleted. */
+    private static final long RAISE_INTERVAL = Duration.ofHours(1).toNanos();
+
+    /** @param row has this lease's token, or a higher one */
+    record Raise(FenceRows rows, Row row, long at) {}
+
+    final FenceableLease lease;
+
+    /** Names the advisory lock, as in release 0.4. */
+    final String digest;
+
+    volatile @Nullable Raise raise;
+
+    /** The row before the holder's first read, if the token cannot be raised. */
+    volatile @Nullable Row firstSeen;
+
+    volatile boolean hasCommitted;
+
+    LeaseFence(FenceableLease lease, String application) {
+        this.lease = lease;
+        this.digest = TableFormat.digest(List.of(application, lease.resource().name(), lease.resource().key()));
+    }
+
+    long token() { return lease.token().value(); }
+
+    long advisoryKey() { return HexFormat.fromHexDigitsToLong(digest, 0, 16); }
+
+    Row raisedRow() {
+        Raise known = raise;
+        return known == null ? Row.MISSING : known.row();
+    }
+
+    boolean isRaisedIn(@Nullable FenceRows rows) {
+        Raise known = raise;
+        return known != null && known.rows().equals(rows) && System.nanoTime() - known.at() < RAISE_INTERVAL;
+    }
+
+    /** Throws if the lease is known to have ended. */
+    void requireCurrent() {
+        if (raisedRow().token() > token()) { throw toStaleException(); }
+        if (lease.state() == LeaseState.LOST) { lease.ensureHeld(); }
+    }
+
+    StaleTokenException toStaleException() { return new StaleTokenException(lease.resource(), lease.token()); }
+}

@@ -1,0 +1,148 @@
+package io.coordination.jdbc.internal.fence;
+
+import java.util.Collections;
+import java.sql.Connection;
+import org.springframework.dao.DataAccessException;
+import io.coordination.jdbc.internal.connection.Database;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import io.coordination.lock.internal.FenceableLease;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.List;
+import io.coordination.lock.LockNotAcquiredException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import java.util.TreeMap;
+import io.coordination.runtime.Workers;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.fence.FenceRows.Row;
+import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
+
+import org.springframework.dao.QueryTimeoutException;
+
+/**
+ * The first step of fencing. After it, an earlier holder has either committed, or can no longer commit. It must precede
+ * the holder's first read. Thread-safe.
+ */
+public final class TokenRaiser {
+
+    private static final int BATCH_SIZE = 200;
+
+    /** Even a caller that does not wait for its lock outlasts a short statement on the row. */
+    private static final Duration MIN_WAIT = Duration.ofMillis(500);
+
+    private final FenceDatabase database;
+    private final RequestBatcher<List<LeaseFence>, Boolean> firstAttempts;
+
+    /** Separate, because not every database can skip every locked row. */
+    private final RequestBatcher<List<LeaseFence>, Boolean> retries;
+
+    TokenRaiser(FenceDatabase database) {
+        this.database = database;
+        Executor workers = Workers.onDemand("coordination-fences");
+        this.firstAttempts = new RequestBatcher<>(workers, BATCH_SIZE, this::raiseBatch);
+        this.retries = new RequestBatcher<>(workers, BATCH_SIZE, this::raiseBatch);
+    }
+
+    List<LeaseFence> fencesOf(List<FenceableLease> leases) {
+        return leases.stream().map(lease -> lease.fenceState(() -> new LeaseFence(lease, database.table.application()))).toList();
+    }
+
+    /** For a thread without a transaction. */
+    public void beforeWork(List<FenceableLease> leases) { tryRaise(fencesOf(leases)); }
+
+    /** For a read outside a transaction whose connection is known, which lets the fallback protect it too. */
+    public void beforeRead(Connection connection, List<FenceableLease> leases) {
+        Database.callOnCallers(connection, jdbc -> prepare(jdbc, database.access(jdbc), fencesOf(leases)));
+    }
+
+    /** Raises the tokens unless the database fails, because the work under a lock may not need that database. */
+    void tryRaise(List<LeaseFence> fences) {
+        unlessDown(() -> { database.lookUp(); raise(fences); });
+    }
+
+    void unlessDown(Runnable statements) {
+        try {
+            if (!database.isDown()) { statements.run(); }
+        } catch (LockNotAcquiredException blocked) {
+            throw blocked;
+        } catch (RuntimeException failure) {
+            database.onFailure(failure);
+        }
+    }
+
+    /** Completes this step for reads on the connection. Returns false if its database cannot be fenced. */
+    boolean prepare(Session jdbc, Access access, List<LeaseFence> fences) {
+        if (access != Access.NONE && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) { raise(fences); }
+        List<LeaseFence> unraised = unraised(fences);
+        if (access == Access.DIRECT && unraised.isEmpty()) { return true; }
+        AdvisoryLocks.awaitCommits(jdbc, fences, database.waits);
+        FenceRows rows = database.rows();
+        if (access != Access.NONE && rows != null && unraised.stream().anyMatch(fence -> fence.firstSeen == null)) {
+            Function<LeaseFence, Row> seen = rows.read(jdbc, unraised);
+            unraised.forEach(fence -> fence.firstSeen = Objects.requireNonNullElse(fence.firstSeen, seen.apply(fence)));
+        }
+        return access != Access.NONE || AdvisoryLocks.existIn(jdbc.dialect());
+    }
+
+    List<LeaseFence> unraised(List<LeaseFence> fences) {
+        return fences.stream().filter(fence -> !fence.isRaisedIn(database.rows())).toList();
+    }
+
+    private void raise(List<LeaseFence> fences) {
+        if (!attempt(firstAttempts, unraised(fences))) {
+            FenceableLease blocked = unraised(fences).stream().findFirst().orElse(fences.get(0)).lease;
+            Duration maxWait = Collections.max(List.of(blocked.unusedWait(), MIN_WAIT));
+            if (!database.waits.poll(blocked.resource(), maxWait, () -> attempt(retries, unraised(fences)))) {
+                throw blocked.toBusyException(FenceWaits.ADVICE);
+            }
+        }
+    }
+
+    /** Reads the rows again, outside the caller's transaction. Returns false if that was not possible. */
+    boolean refresh(List<LeaseFence> fences) {
+        return database.raisableRows() != null && attempt(firstAttempts, fences);
+    }
+
+    /** Returns false if a row is locked. */
+    private boolean attempt(RequestBatcher<List<LeaseFence>, Boolean> batcher, List<LeaseFence> fences) {
+        if (fences.isEmpty() || database.raisableRows() == null) { return true; }
+        try {
+            return Optional.ofNullable(batcher.trySend(fences, FenceDatabase.TIMEOUT.multipliedBy(2)))
+                    .orElseThrow(() -> new QueryTimeoutException("The database has not stored the fencing token of "
+                            + fences.get(0).lease.resource() + " in time. Repeat the call."));
+        } catch (DataAccessException failure) {
+            if (SqlErrors.isLockConflict(failure)) { return false; }
+            throw failure;
+        }
+    }
+
+    private Function<List<LeaseFence>, Boolean> raiseBatch(List<List<LeaseFence>> requests) {
+        FenceRows rows = database.rows();
+        if (rows == null) { return request -> false; }
+        // One row for each resource, in the same order on all instances
+        Map<String, LeaseFence> latest = new TreeMap<>();
+        requests.stream().flatMap(List::stream).forEach(fence -> latest.merge(fence.digest, fence, (one, other) -> one.token() > other.token() ? one : other));
+        Map<String, Row> stored = new HashMap<>();
+        for (List<LeaseFence> part : FenceRows.split(List.copyOf(latest.values()))) {
+            stored.putAll(database.outside().call(jdbc -> rows.raise(jdbc, part)));
+        }
+        return request -> {
+            boolean isComplete = true;
+            for (LeaseFence fence : request) {
+                Row row = stored.getOrDefault(rows.id(fence), Row.MISSING);
+                if (row.token() < fence.token()) {
+                    isComplete = false;
+                } else {
+                    fence.raise = new LeaseFence.Raise(rows, row, System.nanoTime());
+                }
+            }
+            return isComplete;
+        };
+    }
+}

@@ -1,0 +1,248 @@
+package io.coordination.jdbc.internal.fence;
+
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import java.util.Comparator;
+import java.sql.Connection;
+import javax.sql.DataSource;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.lock.internal.FenceableLease;
+import io.coordination.lock.FencingToken;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.HashSet;
+import io.coordination.jdbc.internal.transaction.IsolationLevels;
+import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.lock.Lease;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.coordination.jdbc.internal.dialect.MySqlDialect;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.coordination.jdbc.internal.dialect.PostgresDialect;
+import io.coordination.lock.Resource;
+import java.util.Set;
+import java.util.stream.Stream;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionConnection;
+import org.springframework.jdbc.UncategorizedSQLException;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.fence.FenceRows.Row;
+import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
+
+
+import org.springframework.dao.TransientDataAccessResourceException;
+
+/** The leases by which one transaction is fenced. It holds nothing in the database until it commits. */
+public final class TransactionFence {
+
+    private static final String UNKNOWN_WRITES = "?";
+
+    /** What the guard and the warnings need to know of a transaction. */
+    private record Notes(Set<Resource> guarded, Map<Resource, FencingToken> newerThanSnapshot) {
+
+        static Notes of(ThreadTransaction transaction) {
+            return transaction.attribute(Notes.class, unused -> new Notes(new HashSet<>(), new HashMap<>()));
+        }
+    }
+
+    /** Receives the leases whose transactions are not fenced, or not fully. */
+    public interface Problems {
+
+        void onUnsupported(Lease lease);
+
+        void onLateRouting(Lease lease);
+    }
+
+    private final FenceDatabase database;
+    private final ThreadTransaction transaction;
+    private final TransactionConnection connection;
+    private final DataSource dataSource;
+    private final Problems problems;
+
+    /** Each with the transaction's {@linkplain TransactionConnection#describeWrites writes} before the lease. */
+    private final Map<LeaseFence, String> fences = new LinkedHashMap<>();
+
+    /** The {@code used_at} that inner transactions have left under earlier leases, which shows no other holder. */
+    private final Map<Resource, Long> ownCommits = new HashMap<>();
+
+    private String preparedUrl = "";
+    private boolean isCheckScheduled;
+
+    private TransactionFence(FenceDatabase database, ThreadTransaction transaction, DataSource dataSource, Problems problems) {
+        this.database = database;
+        this.transaction = transaction;
+        this.connection = Objects.requireNonNull(transaction.connection());
+        this.dataSource = dataSource;
+        this.problems = problems;
+    }
+
+    /** Returns null if the transaction exposes no JDBC connection. */
+    public static @Nullable TransactionFence of(FenceDatabase database, ThreadTransaction transaction, Problems problems) {
+        TransactionConnection connection = transaction.connection();
+        DataSource source = connection == null ? null : connection.dataSource();
+        return source == null ? null : transaction.attribute(database, unused -> new TransactionFence(database, transaction, source, problems));
+    }
+
+    /** Whether the thread's transaction is fenced by this token, and may have taken its snapshot before. */
+    public static boolean isNewerThanSnapshot(Resource resource, FencingToken token) {
+        ThreadTransaction transaction = ThreadTransaction.open();
+        return transaction != null && token.equals(Notes.of(transaction).newerThanSnapshot().get(resource));
+    }
+
+    /** Notes that the guard has locked the row. That keeps other holders out, and an inner check would wait forever. */
+    public static void markGuarded(Resource resource) {
+        Notes.of(Objects.requireNonNull(ThreadTransaction.current())).guarded().add(resource);
+    }
+
+    /** Adds the leases under which the transaction has just begun. */
+    public void beginUnder(List<FenceableLease> leases) {
+        List<LeaseFence> added = database.raiser.fencesOf(leases);
+        if (prepare(added)) { add(added); }
+    }
+
+    /** Adds leases that were acquired or entered while the transaction was running. Returns those that are new. */
+    public List<FenceableLease> join(List<FenceableLease> leases) {
+        List<LeaseFence> added = database.raiser.fencesOf(leases).stream().filter(fence -> !fences.containsKey(fence)).toList();
+        boolean hasSnapshot = !added.isEmpty() && !connection.isUnused() && call(this::mayHaveSnapshot);
+        if (added.isEmpty() || !prepare(added)) { return List.of(); }
+        if (hasSnapshot && !transaction.isReadOnly()) {
+            requireCurrentSnapshot(added.stream().filter(fence -> !fence.lease.isPermit()).toList());
+        }
+        add(added);
+        return added.stream().map(fence -> fence.lease).toList();
+    }
+
+    /** Under {@code SERIALIZABLE}, MariaDB and MySQL have no snapshot. H2 has one for each table. */
+    private boolean mayHaveSnapshot(Session jdbc) {
+        int level = jdbc.ask(open -> IsolationLevels.ofExistingSnapshot(dataSource, open));
+        return jdbc.dialect() instanceof PostgresDialect ? level != Connection.TRANSACTION_NONE
+                : jdbc.dialect() instanceof MySqlDialect && level == Connection.TRANSACTION_REPEATABLE_READ;
+    }
+
+    /** Runs the first step of fencing. Returns false if the transaction cannot be fenced. */
+    private boolean prepare(List<LeaseFence> added) {
+        if (database.isKnown() || connection.isUnused() || transaction.isReadOnly()) { database.raiser.tryRaise(added); }
+        if (transaction.isReadOnly() && !database.isKnown()) { return false; }
+        boolean isSupported = connection.isUnused() ? prepareLazy(added) : connection.callUnnoticed(jdbc -> prepare(jdbc, added));
+        if (!isSupported && !transaction.isReadOnly()) { problems.onUnsupported(added.get(0).lease); }
+        return isSupported;
+    }
+
+    private boolean prepare(Session jdbc, List<LeaseFence> added) {
+        preparedUrl = jdbc.url();
+        return database.raiser.prepare(jdbc, access(jdbc), added);
+    }
+
+    /** Borrows another connection for a moment, because the application may still choose its tenant. */
+    private boolean prepareLazy(List<LeaseFence> added) {
+        try {
+            return (database.isSelectedBy(dataSource) && database.raiser.unraised(added).isEmpty())
+                    || new CallersTransaction(dataSource, Database.Explainer.NONE).runOutside(jdbc -> prepare(jdbc, added));
+        } catch (RuntimeException failure) {
+            // A router may refuse a thread that has no tenant yet
+            if (preparedUrl.isEmpty() && KnownDataSources.isRouted(dataSource)) { return true; }
+            throw failure;
+        }
+    }
+
+    /** With a second data source, instances of 0.4 take only advisory locks. */
+    private Access access(Session jdbc) {
+        Access access = database.access(jdbc);
+        return access == Access.DIRECT && !database.isUsedBy(transaction) ? Access.UNCERTAIN : access;
+    }
+
+    private void add(List<LeaseFence> added) {
+        if (!transaction.isReadOnly()) { added.forEach(LeaseFence::requireCurrent); }
+        added.forEach(fence -> fences.put(fence, UNKNOWN_WRITES));
+        if (!isCheckScheduled && !transaction.isReadOnly()) {
+            isCheckScheduled = true;
+            transaction.beforeCommit(this::check);
+        }
+    }
+
+    private void requireCurrentSnapshot(List<LeaseFence> added) {
+        FenceRows rows = database.rows();
+        if (rows == null || call(this::access) == Access.NONE) {
+            // The lease of a leader is usually much older than the transaction
+            if (added.stream().anyMatch(fence -> fence.lease.isAcquiredByCallingThread())) {
+                throw new IllegalStateException("The lock " + added.get(0).lease.resource().name() + " must be acquired before this"
+                        + " REPEATABLE READ transaction reads. It does not reach the fence table, which would show"
+                        + " whether another holder has committed since. " + StaleSnapshotException.ADVICE);
+            }
+            return;
+        }
+        Map<LeaseFence, Row> recentlyUsed = new LinkedHashMap<>();
+        for (LeaseFence fence : added) {
+            Row row = fence.raisedRow();
+            if (row.token() == fence.token() && row.mayHaveCommitWithin(connection.age()) && !Objects.equals(ownCommits.get(fence.lease.resource()), row.usedAt())) {
+                recentlyUsed.put(fence, row);
+            }
+        }
+        if (!recentlyUsed.isEmpty()) {
+            try {
+                compare(rows, recentlyUsed);
+            } catch (TransientDataAccessResourceException | UncategorizedSQLException streaming) {
+                // Connector/J refuses statements beside a streaming result
+                transaction.beforeCommit(() -> compare(rows, recentlyUsed));
+            }
+        }
+        added.forEach(fence -> Notes.of(transaction).newerThanSnapshot().put(fence.lease.resource(), fence.lease.token()));
+    }
+
+    private void compare(FenceRows rows, Map<LeaseFence, Row> raised) {
+        Function<LeaseFence, Row> snapshot = call(jdbc -> rows.read(jdbc, List.copyOf(raised.keySet())));
+        raised.forEach((fence, row) -> {
+            Row seen = snapshot.apply(fence);
+            if (seen.token() != fence.token() && seen.usedAt() != row.usedAt()) { throw new StaleSnapshotException(fence.lease.resource()); }
+        });
+    }
+
+    /** Prepares for the release of new leases before the commit. */
+    public void expectRelease(List<FenceableLease> leases) {
+        if (!transaction.isReadOnly() && leases.stream().anyMatch(lease -> lease.isAcquiredByCallingThread() && !lease.isPermit())) {
+            String writes = connection.describeWrites().orElse(UNKNOWN_WRITES);
+            database.raiser.fencesOf(leases).forEach(fence -> fences.put(fence, writes));
+        }
+    }
+
+    /** Removes a lease that is being released. Returns false if the transaction may have written under it, and so must keep it. */
+    public boolean tryRemove(FenceableLease lease) {
+        LeaseFence fence = database.raiser.fencesOf(List.of(lease)).get(0);
+        String before = fences.get(fence);
+        if (before != null && !transaction.isReadOnly() && !lease.isPermit() && !connection.describeWrites().equals(Optional.of(before))) { return false; }
+        if (fences.remove(fence) != null && fence.hasCommitted) {
+            database.raiser.unlessDown(() -> database.raiser.refresh(List.of(fence)));
+            if (fence.raisedRow().token() == fence.token()) { ownCommits.put(lease.resource(), fence.raisedRow().usedAt()); }
+        }
+        return true;
+    }
+
+    private void check() {
+        isCheckScheduled = false;
+        // Another thread has taken over such a lease, and has closed it
+        fences.keySet().removeIf(fence -> fence.lease.isReleased() && fence.lease.isAcquiredByCallingThread());
+        List<LeaseFence> checked = fences.keySet().stream().filter(fence -> !isGuardedByOuter(fence)).sorted(Comparator.comparing(fence -> fence.digest)).toList();
+        database.raiser.tryRaise(checked.stream().filter(fence -> fence.raise != null).toList());
+        fences.keySet().forEach(LeaseFence::requireCurrent);
+        if (checked.isEmpty() || connection.isUnused()) { return; }
+        connection.requireNotAborted();
+        call(jdbc -> {
+            Access access = access(jdbc);
+            if (access == Access.NONE && !jdbc.url().equals(preparedUrl)) { problems.onLateRouting(checked.get(0).lease); }
+            int lowestStrictLevel = jdbc.dialect() instanceof PostgresDialect ? Connection.TRANSACTION_REPEATABLE_READ : Connection.TRANSACTION_REPEATABLE_READ + 1;
+            boolean isStrict = !(jdbc.dialect() instanceof MySqlDialect) && jdbc.ask(open -> IsolationLevels.of(dataSource, open)) >= lowestStrictLevel;
+            FenceRows.split(checked).forEach(part -> new TokenCheck(database, transaction, part).run(jdbc, access, isStrict));
+            return access;
+        });
+        checked.forEach(fence -> fence.hasCommitted = true);
+    }
+
+    private boolean isGuardedByOuter(LeaseFence fence) {
+        return Stream.iterate(transaction.outer(), Objects::nonNull, ThreadTransaction::outer)
+                .anyMatch(outer -> outer.isOpen() && Notes.of(outer).guarded().contains(fence.lease.resource()));
+    }
+
+    private <T> T call(Function<Session, T> statements) { return Database.callOnCallers(connection.get(), statements); }
+}
