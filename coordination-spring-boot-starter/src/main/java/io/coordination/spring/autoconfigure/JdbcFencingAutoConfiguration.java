@@ -98,7 +98,7 @@ public final class JdbcFencingAutoConfiguration {
         // The guard waits for the initialization of its table
         guard.forEach(initialized -> {});
         FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
-        return new FenceDatabase(dataSource.getIfUnique(), table, waits, databases.ownConnections,
+        return new FenceDatabase(dataSource.getIfUnique(), databases.jdbc.dataSource() == null ? null : databases.lockDataSource(), table, waits, databases.ownConnections,
                 instance.time(),
                 instance.scheduler());
     }

@@ -1,5 +1,10 @@
 package io.coordination.spring.transaction;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.coordination.lock.LeaseLostException;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -24,11 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
-import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -51,12 +54,12 @@ class FencedLockTests {
         INSIDE_TRANSACTION,
         REQUIRES_NEW,
         PROPERTY,
-        OPTION,
+        OPTION, RELEASED_BEFORE_COMMIT,
         ACQUIRED_LEASE,
         OPEN_IN_VIEW
     }
 
-    /** When the old holder, which has read the balance, goes on. The new holder may have to wait for it instead. */
+    /** When the old holder, which has read the balance, goes on. */
     private enum Resumption {
         AFTER_NEW_COMMIT,
         AFTER_NEW_READ
@@ -120,20 +123,11 @@ class FencedLockTests {
             embeddedOnly = "POSTGRESQL")
     void noUpdateIsLostInTheDatabaseOfATenant(Server server, Access access) {
         DataSource database = server.createDatabase();
-        try (HikariDataSource pool = Shop.pool(database);
-                Shop old = start(
-                        Shop.route(pool, null),
-                        database,
-                        access,
-                        "local",
-                        "coordination.jdbc.initialize-schema=never");
-                Shop next = start(
-                        Shop.route(pool, null),
-                        database,
-                        access,
-                        "local",
-                        "coordination.jdbc.initialize-schema=never")) {
-            verify(new Race(server, "local", old, next));
+        DataSource home = server.createDatabase();
+Shop.start(home, Access.JDBC, List.of()).close();
+try (HikariDataSource pool = Shop.pool(database);
+Shop old = start(Shop.route(pool, home), database, access, "local", "coordination.jdbc.initialize-schema=never");
+Shop next = start(Shop.route(pool, home), database, access, "local", "coordination.jdbc.initialize-schema=never")) { verify(new Race(server, "local", old, next));
         }
     }
 
@@ -163,26 +157,32 @@ class FencedLockTests {
         }
     }
 
-    /** PostgreSQL takes the snapshot before it would wait, so the new holder would not see what the old one commits. */
-    @Test
-    void transactionWithASnapshotDoesNotWaitForAnAdvisoryLock() {
-        DataSource database = Server.POSTGRESQL.createDatabase();
-        String withoutTables = "coordination.jdbc.initialize-schema=never";
-        try (Shop old = start(Shop.route(database, null), database, Access.JDBC, "local", withoutTables);
-                Shop next = start(Shop.route(database, null), database, Access.JDBC, "local", withoutTables)) {
-            long id = old.createAccount();
-            Deposit paused =
-                    new Deposit(old, id, (shop, account, work) -> runFenced(Route.ANNOTATION, shop, account, work));
-            paused.awaitRead();
-            TransactionTemplate snapshot = next.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+    /** Under {@code REPEATABLE READ}, the wait must not take the new holder's snapshot. */
+@ParameterizedTest
+@StoreSource(value = {"POSTGRESQL", "MARIADB", "MYSQL"}, embeddedOnly = "POSTGRESQL")
+@ExtendWith(OutputCaptureExtension.class)
+void withoutTheTableTheNextHolderWaitsForADelayedCommit(Server server, CapturedOutput output) {
+DataSource database = server.createDatabase();
+ObservedDataSource observed = new ObservedDataSource(database);
+try (Shop shop = start(observed, database, Access.JDBC, "local", "coordination.jdbc.initialize-schema=never")) {
+long id = shop.createAccount();
+Resource resource = Resource.named("delayed");
+TransactionTemplate snapshot = shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+Runnable deposit = () -> shop.locked(resource, () -> snapshot.executeWithoutResult(status -> shop.deposit(id, () -> {})));
+CompletableFuture<Boolean> isPaused = new CompletableFuture<>();
+AtomicInteger statementsOfNext = new AtomicInteger();
+CompletableFuture<Void> next = isPaused.thenRunAsync(() -> {
+shop.bean(DistributedLockManager.class).revoke(resource);
+observed.listener.set(sql -> statementsOfNext.incrementAndGet());
+deposit.run(); }, ProgramRun.NEW_THREAD);
+observed.listener.set(sql -> { if (sql.equals("commit")) { isPaused.complete(true); Shop.await(() -> statementsOfNext.get() >= 2); } });
 
-            assertThatExceptionOfType(CannotAcquireLockException.class)
-                    .isThrownBy(() -> snapshot.executeWithoutResult(
-                            status -> next.bean(Accounts.class).fenced(id, () -> {})));
+assertThatExceptionOfType(LeaseLostException.class).isThrownBy(deposit::run);
+next.join();
 
-            assertThat(paused.finish()).isNull();
-        }
-    }
+assertThat(shop.committedBalance(id)).isEqualTo(2);
+assertThat(output.getAll()).containsOnlyOnce("fall back to advisory locks");
+} }
 
     /** One instance reaches the database as it did at startup. The other uses a router, or has followed a failover. */
     @ParameterizedTest
@@ -259,7 +259,8 @@ class FencedLockTests {
             case REQUIRES_NEW -> shop.inTransaction(() -> accounts.inNewTransaction(id, work));
             case PROPERTY -> accounts.configured(id, work);
             case OPTION -> locks.run(resource, fenced, lease -> shop.inTransaction(work));
-            case ACQUIRED_LEASE -> {
+            case RELEASED_BEFORE_COMMIT -> shop.inTransaction(() -> shop.locked(resource, work));
+case ACQUIRED_LEASE -> {
                 try (Lease lease = locks.acquire(resource, fenced)) {
                     lease.ensureHeld();
                     shop.inTransaction(work);
@@ -290,9 +291,8 @@ class FencedLockTests {
             first.awaitRead();
             forgetLease(id);
             Deposit second = new Deposit(next, id, call);
-            Shop.await(
-                    () -> second.hasRead.isDone() || second.call.isDone() || server.hasWaitingStatement(old.outside));
-            if (resumption == Resumption.AFTER_NEW_COMMIT && second.hasRead.isDone()) {
+            second.awaitRead();
+            if (resumption == Resumption.AFTER_NEW_COMMIT ) {
                 second.finish();
             }
             Throwable failure = first.finish();

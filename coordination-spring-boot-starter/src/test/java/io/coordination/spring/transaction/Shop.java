@@ -1,5 +1,7 @@
 package io.coordination.spring.transaction;
 
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Resource;
 import static io.coordination.spring.TestEnvironment.overriding;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -190,7 +192,11 @@ final class Shop implements AutoCloseable {
         transaction(TransactionDefinition.ISOLATION_DEFAULT).executeWithoutResult(status -> work.run());
     }
 
-    /** Commits an account without money, and returns its id. */
+    /** Runs the work under a lock from code, with the configured options. */
+void locked(Resource resource, Runnable work) {
+try { bean(DistributedLockManager.class).run(resource, lease -> work.run()); } catch (InterruptedException interrupted) { throw new IllegalStateException(interrupted); } }
+
+/** Commits an account without money, and returns its id. */
     long createAccount() {
         long id = newId();
         outside.update("insert into account (id) values (?)", id);

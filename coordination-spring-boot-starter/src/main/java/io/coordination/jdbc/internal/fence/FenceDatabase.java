@@ -72,12 +72,13 @@ private final TableSet tables;
     /** By physical connection, because tenants may share a URL but not their privileges. */
     private final Map<Connection, Access> accesses = Collections.synchronizedMap(new WeakHashMap<>());
 
-    public FenceDatabase(@Nullable DataSource dataSource, FenceTable table, FenceWaits waits, ConnectionGroup group, TimeSource time, Scheduler scheduler) {
+    /** @param ofLocks has the table if the application has no single default database */
+public FenceDatabase(@Nullable DataSource dataSource, @Nullable DataSource ofLocks, FenceTable table, FenceWaits waits, ConnectionGroup group, TimeSource time, Scheduler scheduler) {
         this.dataSource = dataSource == null ? null : KnownDataSources.unwrapTransactionAwareProxy(dataSource);
         this.table = table;
         this.waits = waits;
         this.tables = new TableSet(Feature.FENCE, table.name());
-        DataSource target = KnownDataSources.defaultTarget(dataSource);
+        DataSource target = Optional.ofNullable(KnownDataSources.defaultTarget(dataSource)).orElse(ofLocks);
         this.connections = target == null ? null : new OwnConnections(target, table.name(), dialect -> null,
                 reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
         this.sweeper = new SerialTask("Deleting the rows of fenced locks", this::sweep, Workers.onDemand("coordination-sweeper"), time, scheduler);
@@ -93,6 +94,8 @@ private final TableSet tables;
 
     /** Whether statements on the application's data source take part in the transaction. */
 public boolean isUsedBy(ThreadTransaction transaction) { return dataSource != null && ThreadTransaction.on(dataSource) == transaction; }
+
+boolean isRouted() { return KnownDataSources.isRouted(dataSource); }
 
 Database outside() { return new Database(Objects.requireNonNull(connections), TIMEOUT, tables); }
 
@@ -158,7 +161,7 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
     public @Nullable String findObstacle() {
         try {
             Setup found = connections == null || isDown.get() ? null : setup.get();
-            if (found != null && found.rows() == null && !AdvisoryLocks.existIn(found.dialect()) && !KnownDataSources.isRouted(dataSource)) {
+            if (found != null && found.rows() == null && !AdvisoryLocks.existIn(found.dialect()) && !isRouted()) {
                 return found.dialect().isSupported() ? found.problem() : "only PostgreSQL, MariaDB, MySQL and H2 are supported.";
             }
             warnOfFallback();
@@ -210,7 +213,7 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
         if (known == null || rows == null || !caller.dialect().equals(known.dialect())) { return Access.NONE; }
         if (access == null) {
             boolean isDirect = known.login().equals(caller.login());
-            boolean reaches = (isDirect && !KnownDataSources.isRouted(dataSource)) || caller.dialect().reachesTable(caller, rows.table(), rows.catalog());
+            boolean reaches = (isDirect && !isRouted()) || caller.dialect().reachesTable(caller, rows.table(), rows.catalog());
             access = !reaches ? Access.NONE : isDirect ? Access.DIRECT : Access.UNCERTAIN;
             accesses.put(physical, access);
         }

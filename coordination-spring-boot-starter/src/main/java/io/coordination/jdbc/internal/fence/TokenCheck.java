@@ -30,7 +30,8 @@ record TokenCheck(FenceDatabase database, ThreadTransaction transaction, List<Le
         FenceRows rows = access == Access.NONE ? null : database.rows();
         boolean isRaised = database.raiser.unraised(fences).isEmpty();
         boolean isDirect = isRaised && access == Access.DIRECT;
-        if (rows != null && isDirect && !isStrict) {
+        // A router may have chosen a read-only pool
+if (rows != null && isDirect && !isStrict && !database.isRouted()) {
             checkWithCommit(jdbc, rows);
             return;
         }

@@ -1,0 +1,139 @@
+package io.coordination.spring.transaction;
+import static io.coordination.spring.TestEnvironment.V1;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.springframework.boot.test.system.CapturedOutput;
+import java.util.function.Consumer;
+import io.coordination.spring.adapter.CoordinationLockProvider;
+import io.coordination.lock.DistributedLockManager;
+import java.time.Duration;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.coordination.election.InstanceCoordinator;
+import java.time.Instant;
+import io.coordination.annotation.LeaderOnly;
+import io.coordination.lock.Lease;
+import io.coordination.spring.adapter.LeaseLockRegistry;
+import java.util.List;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import io.coordination.lock.LockOptions;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import io.coordination.spring.internal.fencing.RequestLeases;
+import io.coordination.lock.Resource;
+import jakarta.servlet.ServletRequestEvent;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import io.coordination.lock.StaleTokenException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import io.coordination.spring.internal.fencing.TransactionFences;
+import org.springframework.transaction.annotation.Transactional;
+import io.coordination.annotation.WithLock;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.coordination.spring.transaction.Shop.Access;
+
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockServletContext;
+import java.util.concurrent.locks.Lock;
+
+/** Each way to a lock follows the configuration. A later holder is simulated by raising the stored tokens. */
+@Tag("integration")
+@ExtendWith(OutputCaptureExtension.class)
+class FencedRoutesTests {
+
+    private static Shop shop;
+
+    @Transactional
+    static class Work {
+
+        @LeaderOnly("configured")
+        public void asLeader(Runnable work) { work.run(); }
+
+        @LeaderOnly(group = "configured", fenced = false)
+        public void asUnfencedLeader(Runnable work) { work.run(); }
+
+        @LeaderOnly(group = "fenced", fenced = true)
+        public void asFencedLeader(Runnable work) { work.run(); }
+
+        @WithLock(name = "declared", fenced = false)
+        public void unfenced(Runnable work) { work.run(); }
+    }
+
+    private static Shop startLeader(String... properties) {
+        Shop started = Shop.start(Server.H2.createDatabase(), Access.JDBC, List.of(Work.class), properties);
+        Shop.await(() -> Stream.of("configured", "fenced").allMatch(started.bean(InstanceCoordinator.class)::isLeader));
+        return started;
+    }
+
+    @BeforeAll
+    static void start() { shop = startLeader(); }
+
+    @AfterAll
+    static void stop() { shop.close(); }
+
+    private static boolean isFenced(Shop shop, Consumer<Runnable> route) {
+        long id = shop.createAccount();
+        try {
+            route.accept(() -> shop.inTransaction(() -> shop.deposit(id, () -> shop.outside.update("update coordination_fence set token = token + 1"))));
+            assertThat(shop.committedBalance(id)).isOne();
+            return false;
+        } catch (StaleTokenException refusal) {
+            assertThat(shop.committedBalance(id)).isZero();
+            return true;
+        } finally {
+            shop.outside.update("update coordination_fence set token = token - 1");
+        }
+    }
+
+    @Test
+    void leaderIsFencedUnlessItsAnnotationSaysOtherwise() {
+        assertThat(isFenced(shop, shop.bean(Work.class)::asLeader)).isTrue();
+        assertThat(isFenced(shop, shop.bean(Work.class)::asUnfencedLeader)).isFalse();
+    }
+
+    @Test
+    void defaultsV1FenceOnlyALeaderThatAsksForIt() {
+        try (Shop old = startLeader(V1, "coordination.election.groups.configured.priority=1", "coordination.election.groups.fenced.priority=1")) {
+            assertThat(isFenced(old, old.bean(Work.class)::asLeader)).isFalse();
+            assertThat(isFenced(old, old.bean(Work.class)::asFencedLeader)).isTrue();
+        }
+    }
+
+    @Test
+    void adaptersAreFenced() {
+        DistributedLockManager locks = shop.bean(DistributedLockManager.class);
+        assertThat(isFenced(shop, work -> {
+            Lock lock = new LeaseLockRegistry(locks, "registry").obtain("key");
+            lock.lock();
+            try { work.run(); } finally { lock.unlock(); }
+        })).isTrue();
+        assertThat(isFenced(shop, work -> {
+            SimpleLock lock = new CoordinationLockProvider(locks).lock(new LockConfiguration(Instant.now(), "provider", Duration.ofMinutes(1), Duration.ZERO)).orElseThrow();
+            try { work.run(); } finally { lock.unlock(); }
+        })).isTrue();
+    }
+
+    @Test
+    void unfencedOptionsAreReportedOnceUnlessDeclared(CapturedOutput output) throws InterruptedException {
+        DistributedLockManager locks = shop.bean(DistributedLockManager.class);
+        assertThat(isFenced(shop, shop.bean(Work.class)::unfenced)).isFalse();
+        locks.run(Resource.named("without-transaction"), LockOptions.defaults(), lease -> {});
+        for (String key : List.of("a", "b")) {
+            locks.run(Resource.of("options", key), LockOptions.defaults(), lease -> assertThat(isFenced(shop, Runnable::run)).isFalse());
+        }
+
+        assertThat(output.getAll()).containsOnlyOnce("optionsFor").contains("The lock options is configured as fenced");
+    }
+
+    @Test
+    void leaseThatOutlivesItsRequestDoesNotFenceTheNextOne() throws InterruptedException {
+        try (Lease lease = shop.bean(DistributedLockManager.class).acquire(Resource.named("kept"))) {
+            assertThat(isFenced(shop, Runnable::run)).isTrue();
+
+            new RequestLeases(() -> shop.bean(TransactionFences.class)).requestDestroyed(new ServletRequestEvent(new MockServletContext(), new MockHttpServletRequest()));
+
+            assertThat(isFenced(shop, Runnable::run)).isFalse();
+            lease.ensureHeld();
+        }
+    }
+}
