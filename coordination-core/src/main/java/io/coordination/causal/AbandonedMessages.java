@@ -151,7 +151,8 @@ final class AbandonedMessages {
                 .withWaitAtMost(Duration.ZERO)
                 .withMinimumHold(Duration.ZERO)
                 .withMaximumHold(LockOptions.LONGEST)
-                .withRenew(true).withFenced(false);
+                .withRenew(true)
+                .withFenced(false);
         return locks.tryAcquire(resource, options).orElse(null);
     }
 

@@ -274,7 +274,9 @@ final class GroupMember implements ElectionEffects {
         lease.acquire(
                 participant.locks(),
                 leaderResource(),
-                createLockOptions(settings.lease(), waitAtMost).withFenced(participant.locks().optionsFor(leaderResource()).fenced()),
+                createLockOptions(settings.lease(), waitAtMost)
+                        .withFenced(
+                                participant.locks().optionsFor(leaderResource()).fenced()),
                 this::onLeaseAcquired,
                 this::onLeaseLost,
                 this::onLeaseLost);

@@ -1,10 +1,10 @@
 package io.coordination.journal;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,7 +22,7 @@ final class DefinitionRegistry {
     private final Set<String> nonDurableStepNames = ConcurrentHashMap.newKeySet();
     private final Map<String, DurableDefinition> byName = new ConcurrentHashMap<>();
     private final Set<String> lockNames = ConcurrentHashMap.newKeySet();
-private final Map<String, Boolean> fencingByLockName = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> fencingByLockName = new ConcurrentHashMap<>();
     private final CompletableFuture<Boolean> firstAdded = new CompletableFuture<>();
 
     /** @throws IllegalArgumentException if another operation already uses one of its names */
@@ -65,9 +65,13 @@ private final Map<String, Boolean> fencingByLockName = new ConcurrentHashMap<>()
         lockNames.addAll(names);
     }
 
-void declareFencing(String lockName, boolean fenced) { fencingByLockName.merge(lockName, fenced, Boolean::logicalOr); }
+    void declareFencing(String lockName, boolean fenced) {
+        fencingByLockName.merge(lockName, fenced, Boolean::logicalOr);
+    }
 
-Optional<Boolean> declaredFencing(String lockName) { return Optional.ofNullable(fencingByLockName.get(lockName)); }
+    Optional<Boolean> declaredFencing(String lockName) {
+        return Optional.ofNullable(fencingByLockName.get(lockName));
+    }
 
     boolean hasLockName(String name) {
         return lockNames.contains(name);

@@ -78,13 +78,15 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
         return this;
     }
 
-/**
- * Tells recovery whether an annotation fences a lock, which takes precedence over the configured options.
- *
- * @hidden
- */
-@Internal
-public void declareFencing(String lockName, boolean fenced) { components.definitions().declareFencing(lockName, fenced); }
+    /**
+     * Tells recovery whether an annotation fences a lock, which takes precedence over the configured options.
+     *
+     * @hidden
+     */
+    @Internal
+    public void declareFencing(String lockName, boolean fenced) {
+        components.definitions().declareFencing(lockName, fenced);
+    }
 
     /**
      * Registers the operation, so that this instance can run and recover it. Call this once, during application

@@ -276,7 +276,11 @@ final class Takeover {
                 if (!heldLeases.containsKey(lock)) {
                     LockOptions options = LockOptions.defaults()
                             .withLease(context.settings().lease())
-                            .withWaitAtMost(lockTimeout).withFenced(rollbackRunner.definitions().declaredFencing(lock.name()).orElseGet(() -> manager.optionsFor(lock).fenced()));
+                            .withWaitAtMost(lockTimeout)
+                            .withFenced(rollbackRunner
+                                    .definitions()
+                                    .declaredFencing(lock.name())
+                                    .orElseGet(() -> manager.optionsFor(lock).fenced()));
                     heldLeases.put(lock, manager.acquire(lock, options));
                 }
             }

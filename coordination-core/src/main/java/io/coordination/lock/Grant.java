@@ -1,10 +1,10 @@
 package io.coordination.lock;
 
-import java.util.function.Supplier;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +60,7 @@ final class Grant implements WaitOutcome {
 
     private @Nullable Object fenceState;
 
-/** Created lazily when the deadlock search first needs it. */
+    /** Created lazily when the deadlock search first needs it. */
     private @Nullable GrantFrames frames;
 
     /**
@@ -97,9 +97,15 @@ final class Grant implements WaitOutcome {
     }
 
     Object fenceState(Supplier<?> factory) {
-synchronized (this) { if (fenceState == null) { fenceState = factory.get(); } return fenceState; } }
+        synchronized (this) {
+            if (fenceState == null) {
+                fenceState = factory.get();
+            }
+            return fenceState;
+        }
+    }
 
-GrantFrames frames() {
+    GrantFrames frames() {
         synchronized (this) {
             if (frames == null) {
                 frames = new GrantFrames();

@@ -1,7 +1,6 @@
 package io.coordination.lock;
 
 import io.coordination.lock.internal.FenceableLease;
-import java.util.function.Supplier;
 import io.coordination.lock.internal.ThreadConfinement;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.InterruptibleThread;
@@ -20,6 +19,7 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,15 +46,15 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
     private final ManagerContext manager;
 
     /** Null unless this is a view, which does not count as a handle of the grant. */
-private final @Nullable Boolean isViewFenced;
+    private final @Nullable Boolean isViewFenced;
 
-/** Used only by the thread of the transaction that keeps this handle. */
-boolean isRetained;
+    /** Used only by the thread of the transaction that keeps this handle. */
+    boolean isRetained;
 
-/** A stale value makes no difference, as each thread only compares it with itself. */
-private @Nullable Thread closedBy;
+    /** A stale value makes no difference, as each thread only compares it with itself. */
+    private @Nullable Thread closedBy;
 
-/** Set to 1 once closed. Updated only through {@link #CLOSED}. */
+    /** Set to 1 once closed. Updated only through {@link #CLOSED}. */
     private volatile int closed;
 
     /** The counter of closed handles for the thread that blocked to acquire this handle. Null if no thread blocked. */
@@ -74,9 +74,12 @@ private @Nullable Thread closedBy;
             HoldLimit holdLimit,
             UnaryOperator<Runnable> callbackDispatcher) {}
 
-    LeaseHandle(Grant grant, ManagerContext manager) { this(grant, manager, null); }
+    LeaseHandle(Grant grant, ManagerContext manager) {
+        this(grant, manager, null);
+    }
 
-private LeaseHandle(Grant grant, ManagerContext manager, @Nullable Boolean isViewFenced) { this.isViewFenced = isViewFenced;
+    private LeaseHandle(Grant grant, ManagerContext manager, @Nullable Boolean isViewFenced) {
+        this.isViewFenced = isViewFenced;
         this.grant = grant;
         this.manager = manager;
     }
@@ -95,45 +98,80 @@ private LeaseHandle(Grant grant, ManagerContext manager, @Nullable Boolean isVie
     }
 
     /** Fences all resources at once, and before any listener reads. */
-static Lease prepareThreadFor(Lease lease) {
-Lease first = lease instanceof LeaseHandle ? lease : lease.byResource().values().iterator().next();
-if (first instanceof LeaseHandle handle) { handle.manager.workListeners.fence(lease); }
-return notifyWorkListeners(lease);
-}
+    static Lease prepareThreadFor(Lease lease) {
+        Lease first = lease instanceof LeaseHandle
+                ? lease
+                : lease.byResource().values().iterator().next();
+        if (first instanceof LeaseHandle handle) {
+            handle.manager.workListeners.fence(lease);
+        }
+        return notifyWorkListeners(lease);
+    }
 
-static Lease notifyWorkListeners(Lease lease) {
-forEach(lease, handle -> handle.manager.workListeners.beforeWork(handle, handle.grant.grantedAt.nanos()));
-return lease;
-}
+    static Lease notifyWorkListeners(Lease lease) {
+        forEach(lease, handle -> handle.manager.workListeners.beforeWork(handle, handle.grant.grantedAt.nanos()));
+        return lease;
+    }
 
-@Override public boolean isFenced() { return isViewFenced == null ? grant.waiter.options.fenced() : isViewFenced; }
+    @Override
+    public boolean isFenced() {
+        return isViewFenced == null ? grant.waiter.options.fenced() : isViewFenced;
+    }
 
-@Override public boolean ignoresConfiguredFencing() {
-return isViewFenced == null && !isFenced() && manager.workListeners.isConfiguredAsFenced(grant.waiter.requested); }
+    @Override
+    public boolean ignoresConfiguredFencing() {
+        return isViewFenced == null
+                && !isFenced()
+                && manager.workListeners.isConfiguredAsFenced(grant.waiter.requested);
+    }
 
-@Override public Lease withFenced(boolean fenced) { return new LeaseHandle(grant, manager, fenced); }
+    @Override
+    public Lease withFenced(boolean fenced) {
+        return new LeaseHandle(grant, manager, fenced);
+    }
 
-@Override
-@SuppressWarnings("unchecked") // a manager has one listener
-public <T> T fenceState(Supplier<T> factory) { return (T) grant.fenceState(factory); }
+    @Override
+    @SuppressWarnings("unchecked") // a manager has one listener
+    public <T> T fenceState(Supplier<T> factory) {
+        return (T) grant.fenceState(factory);
+    }
 
-@Override public boolean isPermit() { return grant.waiter.options.permits() > 1; }
+    @Override
+    public boolean isPermit() {
+        return grant.waiter.options.permits() > 1;
+    }
 
-@Override public boolean isAcquiredByCallingThread() { return grant.waiter.thread == RunningBody.thread(); }
+    @Override
+    public boolean isAcquiredByCallingThread() {
+        return grant.waiter.thread == RunningBody.thread();
+    }
 
-@Override public boolean isReleased() { return grant.state() == LeaseState.RELEASED; }
+    @Override
+    public boolean isReleased() {
+        return grant.state() == LeaseState.RELEASED;
+    }
 
-@Override public void markRetained() { isRetained = true; }
+    @Override
+    public void markRetained() {
+        isRetained = true;
+    }
 
-@Override public Duration unusedWait() {
-return Duration.ofNanos(grant.waiter.options.waitNanos() - grant.grantedAt.nanosSince(grant.waiter.startedAt)); }
+    @Override
+    public Duration unusedWait() {
+        return Duration.ofNanos(grant.waiter.options.waitNanos() - grant.grantedAt.nanosSince(grant.waiter.startedAt));
+    }
 
-@Override public LockNotAcquiredException toBusyException(String explanation) {
-Duration waited = Duration.ofNanos(manager.time.nanos() - grant.waiter.startedAt.nanos());
-return new LockNotAcquiredException(grant.waiter.requested, Refusal.busy(null).withBottleneck(explanation), waited); }
+    @Override
+    public LockNotAcquiredException toBusyException(String explanation) {
+        Duration waited = Duration.ofNanos(manager.time.nanos() - grant.waiter.startedAt.nanos());
+        return new LockNotAcquiredException(
+                grant.waiter.requested, Refusal.busy(null).withBottleneck(explanation), waited);
+    }
 
-/** An election closes the lost lease of a leader whose methods are still running. */
-boolean isInUseByCallingThread() { return !isClosed() || (grant.state() == LeaseState.LOST && closedBy != RunningBody.thread()); }
+    /** An election closes the lost lease of a leader whose methods are still running. */
+    boolean isInUseByCallingThread() {
+        return !isClosed() || (grant.state() == LeaseState.LOST && closedBy != RunningBody.thread());
+    }
 
     @Override
     public Resource resource() {
@@ -234,7 +272,8 @@ boolean isInUseByCallingThread() { return !isClosed() || (grant.state() == Lease
 
     @Override
     public LeaseFrame enter() {
-        ensureHeld(); prepareThreadFor(this);
+        ensureHeld();
+        prepareThreadFor(this);
         return pushFrame(grant.waiter.options.onLost());
     }
 
@@ -251,7 +290,8 @@ boolean isInUseByCallingThread() { return !isClosed() || (grant.state() == Lease
     }
 
     @Override
-    public void close() { announceRelease();
+    public void close() {
+        announceRelease();
         if (closeHandle()) {
             manager.stripes.apply(resource()).step(resource(), grant, (lock, ended, now) -> {
                 lock.onReleased(ended, now);
@@ -313,7 +353,8 @@ boolean isInUseByCallingThread() { return !isClosed() || (grant.state() == Lease
         return Callbacks.completeOnTimeout(confirmation, false, CONFIRMATION_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
     }
 
-    private CompletableFuture<Boolean> closeAndGetConfirmation() { announceRelease();
+    private CompletableFuture<Boolean> closeAndGetConfirmation() {
+        announceRelease();
         Stripe stripe = manager.stripes.apply(resource());
         if (closeHandle()) {
             return stripe.step(resource(), grant, (lock, ended, now) -> {
@@ -327,7 +368,10 @@ boolean isInUseByCallingThread() { return !isClosed() || (grant.state() == Lease
     }
 
     private void announceRelease() {
-if (isFenced() && !isClosed() && grant.hasSingleHandle()) { manager.workListeners.beforeRelease(this); } }
+        if (isFenced() && !isClosed() && grant.hasSingleHandle()) {
+            manager.workListeners.beforeRelease(this);
+        }
+    }
 
     /** Marks the calling thread as the holder before it receives the handle. */
     void assignToCallingThread() {
@@ -335,7 +379,8 @@ if (isFenced() && !isClosed() && grant.hasSingleHandle()) { manager.workListener
         // A permit may be granted before its caller has started to block
         grant.waiter.thread = RunningBody.thread();
         grant.isFrameless = true;
-        if (isFenced() || ignoresConfiguredFencing()) { manager.frames.addFrameless(this);
+        if (isFenced() || ignoresConfiguredFencing()) {
+            manager.frames.addFrameless(this);
         }
     }
 
@@ -346,8 +391,10 @@ if (isFenced() && !isClosed() && grant.hasSingleHandle()) { manager.workListener
 
     /** Returns true if this call closed the last handle of the grant. */
     private boolean closeHandle() {
-        if (!CLOSED.compareAndSet(this, 0, 1) || isViewFenced != null) { return false; }
-closedBy = RunningBody.thread();
+        if (!CLOSED.compareAndSet(this, 0, 1) || isViewFenced != null) {
+            return false;
+        }
+        closedBy = RunningBody.thread();
         if (threadClosedCount != null) {
             grant.isFrameless = false;
             threadClosedCount.incrementAndGet();

@@ -80,7 +80,11 @@ final class StripedLockManager implements DistributedLockManager {
                 time,
                 this::stripe,
                 frames,
-                new WorkListeners(builder.workListeners, builder.fencing, resource -> optionsFor(resource).fenced(), time),
+                new WorkListeners(
+                        builder.workListeners,
+                        builder.fencing,
+                        resource -> optionsFor(resource).fenced(),
+                        time),
                 new HoldLimit(maxLease),
                 this::toAsyncCallback);
         if (builder.fencing != null) {
@@ -113,12 +117,19 @@ final class StripedLockManager implements DistributedLockManager {
         }
         Waiter waiter = beginAcquisition(resource, options);
         WaitOutcome outcome = await(waiter);
-        if (outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY) { return Optional.empty(); }
-try { return Optional.of(prepareForWork(leaseForCurrentThread(waiter, outcome)));
-} catch (LockNotAcquiredException refused) {
-// The commit of an earlier holder may block the fence
-if (refused.reason() == LockNotAcquiredException.Reason.BUSY && refused.resource().equals(resource)) { return Optional.empty(); }
-throw refused; }
+        if (outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(prepareForWork(leaseForCurrentThread(waiter, outcome)));
+        } catch (LockNotAcquiredException refused) {
+            // The commit of an earlier holder may block the fence
+            if (refused.reason() == LockNotAcquiredException.Reason.BUSY
+                    && refused.resource().equals(resource)) {
+                return Optional.empty();
+            }
+            throw refused;
+        }
     }
 
     private Lease doAcquire(Resource resource, LockOptions options) throws InterruptedException {
@@ -201,7 +212,8 @@ throw refused; }
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(acquireAsync(resource, options), lease -> body.apply(LeaseHandle.notifyWorkListeners(lease)));
+        return AsyncCall.run(
+                acquireAsync(resource, options), lease -> body.apply(LeaseHandle.notifyWorkListeners(lease)));
     }
 
     @Override

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThreadFrames implements FencingListener.ThreadLeases {
 
-/** Without a limit, a bulk job that begins a transaction for each of its locks would take quadratic time. */
-private static final int MAX_LISTED_RETAINED_LEASES = 10;
+    /** Without a limit, a bulk job that begins a transaction for each of its locks would take quadratic time. */
+    private static final int MAX_LISTED_RETAINED_LEASES = 10;
 
     private final ThreadLocal<FrameStack> stacks = ThreadLocal.withInitial(FrameStack::new);
 
@@ -69,11 +69,16 @@ private static final int MAX_LISTED_RETAINED_LEASES = 10;
     }
 
     /** Prefers a lease whose work is still running to one that only a transaction keeps. */
-@Nullable Lease innermost() {
-Frame innermost = stacks.get().innermost;
-for (Frame frame = innermost; frame != null; frame = frame.outer) { if (!frame.lease.isRetained) { return frame.current; } }
-return innermost == null ? null : innermost.current;
-}
+    @Nullable
+    Lease innermost() {
+        Frame innermost = stacks.get().innermost;
+        for (Frame frame = innermost; frame != null; frame = frame.outer) {
+            if (!frame.lease.isRetained) {
+                return frame.current;
+            }
+        }
+        return innermost == null ? null : innermost.current;
+    }
 
     /** Makes a group the current lease while the frame of its last lease is the innermost frame. */
     static void setCurrent(LeaseFrame frame, Lease group) {
@@ -99,22 +104,31 @@ return innermost == null ? null : innermost.current;
         frames.frameless.add(lease);
     }
 
-    @Override public List<FenceableLease> list() {
+    @Override
+    public List<FenceableLease> list() {
         FrameStack frames = stacks.get();
         if (frames.innermost == null && frames.frameless.isEmpty()) {
             return List.of();
         }
         frames.removeEndedFrameless();
         Map<Resource, FenceableLease> leases = new LinkedHashMap<>();
-Map<Resource, FenceableLease> retained = new LinkedHashMap<>();
-for (Frame frame = frames.innermost; frame != null; frame = frame.outer) {
-if (frame.lease.isInUseByCallingThread()) { (frame.lease.isRetained ? retained : leases).putIfAbsent(frame.lease.resource(), frame.lease); } }
-frames.frameless.forEach(lease -> leases.putIfAbsent(lease.resource(), lease));
-if (retained.size() <= MAX_LISTED_RETAINED_LEASES) { retained.forEach(leases::putIfAbsent); }
-return List.copyOf(leases.values());
-}
+        Map<Resource, FenceableLease> retained = new LinkedHashMap<>();
+        for (Frame frame = frames.innermost; frame != null; frame = frame.outer) {
+            if (frame.lease.isInUseByCallingThread()) {
+                (frame.lease.isRetained ? retained : leases).putIfAbsent(frame.lease.resource(), frame.lease);
+            }
+        }
+        frames.frameless.forEach(lease -> leases.putIfAbsent(lease.resource(), lease));
+        if (retained.size() <= MAX_LISTED_RETAINED_LEASES) {
+            retained.forEach(leases::putIfAbsent);
+        }
+        return List.copyOf(leases.values());
+    }
 
-@Override public void forgetFrameless() { stacks.get().frameless.clear(); }
+    @Override
+    public void forgetFrameless() {
+        stacks.get().frameless.clear();
+    }
 
     /** Returns false if the calling thread holds no lease and therefore cannot be part of a deadlock. */
     boolean mayHoldLease() {

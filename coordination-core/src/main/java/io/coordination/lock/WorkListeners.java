@@ -1,11 +1,11 @@
 package io.coordination.lock;
 
-import java.util.ArrayList;
 import io.coordination.lock.internal.FenceableLease;
-import java.util.function.Predicate;
 import io.coordination.lock.internal.FencingListener;
 import io.coordination.time.TimeSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ final class WorkListeners {
     private final List<LockedWorkListener> listeners;
     private final @Nullable FencingListener fencing;
     private final Predicate<Resource> isConfiguredAsFenced;
-private final TimeSource time;
+    private final TimeSource time;
     private final ThreadLocal<LastCall> lastCall = ThreadLocal.withInitial(LastCall::new);
 
     private static final class LastCall {
@@ -28,26 +28,35 @@ private final TimeSource time;
         FencingToken token;
     }
 
-    WorkListeners(List<LockedWorkListener> listeners, @Nullable FencingListener fencing, Predicate<Resource> isConfiguredAsFenced, TimeSource time) {
-this.isConfiguredAsFenced = isConfiguredAsFenced;
+    WorkListeners(
+            List<LockedWorkListener> listeners,
+            @Nullable FencingListener fencing,
+            Predicate<Resource> isConfiguredAsFenced,
+            TimeSource time) {
+        this.isConfiguredAsFenced = isConfiguredAsFenced;
         this.fencing = fencing;
         this.listeners = List.copyOf(listeners);
         this.time = time;
     }
 
     boolean isConfiguredAsFenced(Resource resource) {
-return fencing != null && isConfiguredAsFenced.test(resource);
-}
+        return fencing != null && isConfiguredAsFenced.test(resource);
+    }
 
-/** Not skipped for re-entry, because the thread may be in another transaction by then. */
-void fence(Lease lease) {
-if (fencing != null) {
-List<FenceableLease> handles = new ArrayList<>(1);
-LeaseHandle.forEach(lease, handles::add);
-fencing.beforeWork(handles);
-} }
+    /** Not skipped for re-entry, because the thread may be in another transaction by then. */
+    void fence(Lease lease) {
+        if (fencing != null) {
+            List<FenceableLease> handles = new ArrayList<>(1);
+            LeaseHandle.forEach(lease, handles::add);
+            fencing.beforeWork(handles);
+        }
+    }
 
-void beforeRelease(LeaseHandle lease) { if (fencing != null) { fencing.beforeRelease(lease); } }
+    void beforeRelease(LeaseHandle lease) {
+        if (fencing != null) {
+            fencing.beforeRelease(lease);
+        }
+    }
 
     void beforeWork(Lease lease, long grantedAt) {
         if (listeners.isEmpty()) {

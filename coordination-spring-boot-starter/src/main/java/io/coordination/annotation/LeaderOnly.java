@@ -43,12 +43,12 @@ public @interface LeaderOnly {
     /** {@return what happens on an instance that is not the leader} */
     Elsewhere elsewhere() default Elsewhere.SKIP;
 
-/**
- * {@return whether the method's JDBC and JPA transactions are fenced, so that a former leader cannot overwrite the
- * work of the next one} Give one value. By default, the setting {@code fenced} of the lock {@code leader} applies,
- * or else {@code coordination.locks.fenced}.
- */
-boolean[] fenced() default {};
+    /**
+     * {@return whether the method's JDBC and JPA transactions are fenced, so that a former leader cannot overwrite the
+     * work of the next one} Give one value. By default, the setting {@code fenced} of the lock {@code leader} applies,
+     * or else {@code coordination.locks.fenced}.
+     */
+    boolean[] fenced() default {};
 
     /** The policy for a call on an instance that is not the leader. */
     enum Elsewhere {

@@ -1,10 +1,10 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.fence.TransactionFence;
 import io.coordination.Internal;
 import io.coordination.jdbc.internal.fence.FenceRows;
 import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.jdbc.internal.fence.HighWaterMarks;
+import io.coordination.jdbc.internal.fence.TransactionFence;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
@@ -110,9 +110,10 @@ public final class JdbcFencingGuard implements Fence {
      *     missing
      */
     public void check(Resource resource, FencingToken token) {
-if (TransactionFence.isNewerThanSnapshot(resource, token)) {
-// The statement would conflict with the lock's own raise of this token, which the commit checks
-return; }
+        if (TransactionFence.isNewerThanSnapshot(resource, token)) {
+            // The statement would conflict with the lock's own raise of this token, which the commit checks
+            return;
+        }
         HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(tokenTables);
         HighWaterMarkUpdate update = waits.<@Nullable HighWaterMarkUpdate>watch(
                 resource, () -> marks.raise(FenceRows.key(resource), token.value(), errorPrefix(resource)));
@@ -120,7 +121,7 @@ return; }
             throw new StaleTokenException(resource, token);
         }
         marks.watchRowLock(update, () -> new StaleTokenException(resource, token));
-TransactionFence.markGuarded(resource);
+        TransactionFence.markGuarded(resource);
     }
 
     /**

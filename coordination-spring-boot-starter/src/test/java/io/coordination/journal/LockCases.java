@@ -95,10 +95,13 @@ abstract class LockCases extends Scenario {
         BlockedCall<Object> next =
                 blockAt("survivor refunds", Executors.callable(() -> survivor.shop.work(order.seats())));
 
-        assertThat(cluster.count("coordination_lock where owner like 'survivor%'")).isEqualTo(2);
-assertThat(cluster.count("coordination_fence f join coordination_lock l on l.lock_key = f.lock_key"
- + " where l.owner like 'survivor%' and f.token >= l.token_base * 1024")).as("fenced leases").isEqualTo(2);
-next.finish();
+        assertThat(cluster.count("coordination_lock where owner like 'survivor%'"))
+                .isEqualTo(2);
+        assertThat(cluster.count("coordination_fence f join coordination_lock l on l.lock_key = f.lock_key"
+                        + " where l.owner like 'survivor%' and f.token >= l.token_base * 1024"))
+                .as("fenced leases")
+                .isEqualTo(2);
+        next.finish();
 
         assertRolledBackBeforeWork();
     }

@@ -68,7 +68,6 @@ final class ShopInstance implements AutoCloseable {
                         "coordination.store=jdbc",
                         "coordination.peers.enabled=false",
                         "coordination.jdbc.initialize-schema=always",
-                        
                         "coordination.operations.rollback-attempts=1",
                         "coordination.operations.durable.lease=4s",
                         "coordination.operations.durable.recovery-concurrency=" + RECOVERY_CONCURRENCY,

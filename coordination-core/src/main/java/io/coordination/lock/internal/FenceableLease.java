@@ -1,9 +1,10 @@
 package io.coordination.lock.internal;
 
-import java.time.Duration;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
+import java.time.Duration;
 import java.util.function.Supplier;
+
 /** A lease of the default manager on one resource, as a {@link FencingListener} sees it. */
 public interface FenceableLease extends Lease {
 

@@ -1,6 +1,7 @@
 package io.coordination.lock.internal;
 
 import java.util.List;
+
 /** Fences the transactions that run under {@linkplain io.coordination.lock.LockOptions#fenced() fenced} leases. */
 public interface FencingListener {
 

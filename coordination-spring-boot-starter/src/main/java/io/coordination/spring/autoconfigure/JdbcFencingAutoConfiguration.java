@@ -1,12 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
-import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
-import org.springframework.context.annotation.Configuration;
-import io.coordination.jdbc.internal.fence.FenceDatabase;
-import io.coordination.spring.internal.fencing.RequestLeases;
-import io.coordination.spring.method.internal.transaction.ThreadBoundTransaction;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.jdbc.internal.fence.FenceDatabase;
 import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
@@ -18,7 +14,9 @@ import io.coordination.spring.autoconfigure.internal.store.SingleDataSourceCondi
 import io.coordination.spring.autoconfigure.internal.store.TableInitializerBean;
 import io.coordination.spring.internal.fencing.FencedManagers;
 import io.coordination.spring.internal.fencing.JdbcMethodFencing;
+import io.coordination.spring.internal.fencing.RequestLeases;
 import io.coordination.spring.internal.fencing.TransactionFences;
+import io.coordination.spring.method.internal.transaction.ThreadBoundTransaction;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -27,6 +25,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
@@ -34,6 +33,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
@@ -98,17 +98,22 @@ public final class JdbcFencingAutoConfiguration {
         // The guard waits for the initialization of its table
         guard.forEach(initialized -> {});
         FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
-        return new FenceDatabase(dataSource.getIfUnique(), databases.jdbc.dataSource() == null ? null : databases.lockDataSource(), table, waits, databases.ownConnections,
+        return new FenceDatabase(
+                dataSource.getIfUnique(),
+                databases.jdbc.dataSource() == null ? null : databases.lockDataSource(),
+                table,
+                waits,
+                databases.ownConnections,
                 instance.time(),
                 instance.scheduler());
     }
 
     @Bean
     TransactionFences coordinationTransactionFences(
-            ObjectProvider<FenceDatabase> database,
-            CoordinationProperties properties) {
+            ObjectProvider<FenceDatabase> database, CoordinationProperties properties) {
         return new TransactionFences(
-                database::getObject, new ThreadBoundTransaction()::adoptSecondHandle,
+                database::getObject,
+                new ThreadBoundTransaction()::adoptSecondHandle,
                 properties.locks().fenced());
     }
 
@@ -123,10 +128,13 @@ public final class JdbcFencingAutoConfiguration {
         return new FencedManagers();
     }
 
-@Configuration(proxyBeanMethods = false)
-@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-static class Servlet {
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    static class Servlet {
 
-@Bean
-RequestLeases coordinationRequestLeases(ObjectProvider<TransactionFences> fences) { return new RequestLeases(SingletonSupplier.of(fences::getObject)::obtain); } }
+        @Bean
+        RequestLeases coordinationRequestLeases(ObjectProvider<TransactionFences> fences) {
+            return new RequestLeases(SingletonSupplier.of(fences::getObject)::obtain);
+        }
+    }
 }

@@ -1,11 +1,11 @@
 package io.coordination.spring.fresh;
 
-import org.springframework.beans.factory.ObjectProvider;
 import io.coordination.spring.internal.fencing.TransactionFences;
 import io.coordination.spring.internal.fresh.MyBatisCacheClearer;
 import io.coordination.spring.internal.fresh.PersistenceContextRefresher;
 import io.coordination.spring.internal.fresh.StaleReadWarnings;
 import io.coordination.spring.internal.fresh.TransactionSnapshotChecker;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
@@ -39,9 +39,12 @@ public final class FreshDataAutoConfiguration {
 
         @Bean
         PersistenceContextRefresher coordinationPersistenceContexts(
-                StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, ObjectProvider<TransactionFences> fencing) {
-TransactionFences fences = fencing.getIfUnique();
-return new PersistenceContextRefresher(warnings, snapshots, fences == null ? connection -> {} : fences::beforeRead);
+                StaleReadWarnings warnings,
+                TransactionSnapshotChecker snapshots,
+                ObjectProvider<TransactionFences> fencing) {
+            TransactionFences fences = fencing.getIfUnique();
+            return new PersistenceContextRefresher(
+                    warnings, snapshots, fences == null ? connection -> {} : fences::beforeRead);
         }
     }
 

@@ -168,7 +168,6 @@ final class Bank {
                         "--server.port=0",
                         "--coordination.jdbc.initialize-schema=always",
                         "--coordination.store=local",
-                        
                         "--coordination.election.groups.bank.priority=0");
         service = application.getBean(Service.class);
         locks = application.getBean(DistributedLockManager.class);

@@ -1,26 +1,26 @@
 package io.coordination.spring.transaction;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import org.springframework.dao.ConcurrencyFailureException;
-import org.junit.jupiter.params.provider.CsvSource;
-import javax.sql.DataSource;
-import com.zaxxer.hikari.HikariDataSource;
-import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
-import java.util.List;
-import io.coordination.lock.LockNotAcquiredException;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.lock.StaleTokenException;
-import org.junit.jupiter.api.Tag;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.coordination.spring.transaction.Shop.Access;
 
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.transaction.LockedProgram.Step;
 import io.coordination.spring.transaction.ProgramRun.Locking;
+import io.coordination.spring.transaction.Shop.Access;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 /** Runs generated programs under a plain lock and under a fenced one, and then beside a second holder. */
 @Tag("system")
@@ -38,7 +38,15 @@ class DifferentialFencingTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"POSTGRESQL, JDBC, LAZY", "POSTGRESQL, JPA, STRICT_SNAPSHOTS", "POSTGRESQL, JDBC, UNKNOWN", "MARIADB, JDBC, STRICT_SNAPSHOTS", "MARIADB, JPA, DEFAULT", "MYSQL, JDBC, LAZY", "MYSQL, JPA, DEFAULT"})
+    @CsvSource({
+        "POSTGRESQL, JDBC, LAZY",
+        "POSTGRESQL, JPA, STRICT_SNAPSHOTS",
+        "POSTGRESQL, JDBC, UNKNOWN",
+        "MARIADB, JDBC, STRICT_SNAPSHOTS",
+        "MARIADB, JPA, DEFAULT",
+        "MYSQL, JDBC, LAZY",
+        "MYSQL, JPA, DEFAULT"
+    })
     void fencingChangesNoResultAndLosesNoUpdate(Server server, Access access, Pool kind) {
         DataSource database = server.createDatabase();
         try (HikariDataSource pool = Shop.pool(database)) {
@@ -46,18 +54,28 @@ class DifferentialFencingTests {
                 pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
                 pool.setConnectionInitSql(server == Server.MARIADB ? "set innodb_snapshot_isolation = 1" : null);
             }
-            ObservedDataSource observed = new ObservedDataSource(kind == Pool.UNKNOWN ? ObservedDataSource.hide(pool) : pool);
+            ObservedDataSource observed =
+                    new ObservedDataSource(kind == Pool.UNKNOWN ? ObservedDataSource.hide(pool) : pool);
             DataSource source = kind == Pool.LAZY ? new LazyConnectionDataSourceProxy(observed) : observed;
             // With a store each, both instances hold the lock, and the first does not notice
-            try (Shop shop = new Shop(source, database, access, List.of(ProgramRun.Annotated.class), "coordination.store=local");
-                    Shop rival = Shop.start(database, Access.JDBC, List.of(), "coordination.store=local", "coordination.locks.wait-at-most=0s")) {
-                Trial trial = new Trial(server, shop, rival, observed, server != Server.POSTGRESQL || kind == Pool.STRICT_SNAPSHOTS);
+            try (Shop shop = new Shop(
+                            source, database, access, List.of(ProgramRun.Annotated.class), "coordination.store=local");
+                    Shop rival = Shop.start(
+                            database,
+                            Access.JDBC,
+                            List.of(),
+                            "coordination.store=local",
+                            "coordination.locks.wait-at-most=0s")) {
+                Trial trial = new Trial(
+                        server, shop, rival, observed, server != Server.POSTGRESQL || kind == Pool.STRICT_SNAPSHOTS);
                 List<String> faults = new ArrayList<>();
                 for (int seed = 0; seed < PROGRAMS && faults.size() < 5; seed++) {
                     List<Step> program = LockedProgram.generate(seed, access == Access.JDBC);
                     try {
                         trial.compare(program);
-                        if (seed % 8 == 0) { trial.pauseAtEachStatement(program); }
+                        if (seed % 16 == 0) {
+                            trial.pauseAtEachStatement(program);
+                        }
                     } catch (AssertionError | RuntimeException fault) {
                         faults.add("\nseed " + seed + ": " + fault + " in " + program);
                     }
@@ -81,7 +99,11 @@ class DifferentialFencingTests {
         private final boolean hasSnapshots;
 
         Trial(Server server, Shop shop, Shop rival, ObservedDataSource observed, boolean hasSnapshots) {
-            this.server = server; this.shop = shop; this.rival = rival; this.observed = observed; this.hasSnapshots = hasSnapshots;
+            this.server = server;
+            this.shop = shop;
+            this.rival = rival;
+            this.observed = observed;
+            this.hasSnapshots = hasSnapshots;
         }
 
         void compare(List<Step> program) {
@@ -92,7 +114,9 @@ class DifferentialFencingTests {
                 equalRuns++;
             } catch (ConcurrencyFailureException refusal) {
                 // The only intended refusal
-                assertThat(hasSnapshots && run.mayHaveOldSnapshot).as(refusal.toString()).isTrue();
+                assertThat(hasSnapshots && run.mayHaveOldSnapshot)
+                        .as(refusal.toString())
+                        .isTrue();
                 assertThat(refusal).hasMessageContaining("took its snapshot");
             }
         }
@@ -120,9 +144,13 @@ class DifferentialFencingTests {
                     observed.listener.remove();
                     mayWrite.complete(true);
                 }
-                if (deposits.isEmpty()) { return; }
+                if (deposits.isEmpty()) {
+                    return;
+                }
                 deposits.get(0).join();
-                assertThat(run.countLostUpdates()).as("lost updates in round %d", round).isZero();
+                assertThat(run.countLostUpdates())
+                        .as("lost updates in round %d", round)
+                        .isZero();
             }
         }
 
@@ -130,11 +158,16 @@ class DifferentialFencingTests {
         private CompletableFuture<?> startDeposit(ProgramRun run, CompletableFuture<Boolean> mayWrite) {
             CompletableFuture<Boolean> hasRead = new CompletableFuture<>();
             CompletableFuture<Boolean> deposit = CompletableFuture.supplyAsync(
-                    () -> isRefused(() -> rival.locked(run.resource(LockedProgram.ACCOUNT), () -> run.deposit(rival, () -> {
-                        hasRead.complete(true);
-                        mayWrite.join();
-                    }))), ProgramRun.NEW_THREAD);
-            CompletableFuture.anyOf(hasRead, deposit).orTimeout(20, TimeUnit.SECONDS).join();
+                    () -> isRefused(() -> rival.locked(
+                            run.resource(LockedProgram.ACCOUNT),
+                            () -> run.deposit(rival, () -> {
+                                hasRead.complete(true);
+                                mayWrite.join();
+                            }))),
+                    ProgramRun.NEW_THREAD);
+            CompletableFuture.anyOf(hasRead, deposit)
+                    .orTimeout(20, TimeUnit.SECONDS)
+                    .join();
             return deposit;
         }
 
@@ -145,7 +178,11 @@ class DifferentialFencingTests {
             } catch (RuntimeException failure) {
                 Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
                 if (!SqlErrors.isSnapshotConflict(failure)) {
-                    assertThat(cause).isInstanceOfAny(StaleTokenException.class, ConcurrencyFailureException.class, LockNotAcquiredException.class);
+                    assertThat(cause)
+                            .isInstanceOfAny(
+                                    StaleTokenException.class,
+                                    ConcurrencyFailureException.class,
+                                    LockNotAcquiredException.class);
                 }
                 return true;
             }

@@ -1,10 +1,5 @@
 package io.coordination.spring.transaction;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.coordination.lock.LeaseLostException;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -15,6 +10,7 @@ import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
@@ -26,11 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -54,7 +54,8 @@ class FencedLockTests {
         INSIDE_TRANSACTION,
         REQUIRES_NEW,
         PROPERTY,
-        OPTION, RELEASED_BEFORE_COMMIT,
+        OPTION,
+        RELEASED_BEFORE_COMMIT,
         ACQUIRED_LEASE,
         OPEN_IN_VIEW
     }
@@ -124,10 +125,21 @@ class FencedLockTests {
     void noUpdateIsLostInTheDatabaseOfATenant(Server server, Access access) {
         DataSource database = server.createDatabase();
         DataSource home = server.createDatabase();
-Shop.start(home, Access.JDBC, List.of()).close();
-try (HikariDataSource pool = Shop.pool(database);
-Shop old = start(Shop.route(pool, home), database, access, "local", "coordination.jdbc.initialize-schema=never");
-Shop next = start(Shop.route(pool, home), database, access, "local", "coordination.jdbc.initialize-schema=never")) { verify(new Race(server, "local", old, next));
+        Shop.start(home, Access.JDBC, List.of()).close();
+        try (HikariDataSource pool = Shop.pool(database);
+                Shop old = start(
+                        Shop.route(pool, home),
+                        database,
+                        access,
+                        "local",
+                        "coordination.jdbc.initialize-schema=never");
+                Shop next = start(
+                        Shop.route(pool, home),
+                        database,
+                        access,
+                        "local",
+                        "coordination.jdbc.initialize-schema=never")) {
+            verify(new Race(server, "local", old, next));
         }
     }
 
@@ -158,31 +170,43 @@ Shop next = start(Shop.route(pool, home), database, access, "local", "coordinati
     }
 
     /** Under {@code REPEATABLE READ}, the wait must not take the new holder's snapshot. */
-@ParameterizedTest
-@StoreSource(value = {"POSTGRESQL", "MARIADB", "MYSQL"}, embeddedOnly = "POSTGRESQL")
-@ExtendWith(OutputCaptureExtension.class)
-void withoutTheTableTheNextHolderWaitsForADelayedCommit(Server server, CapturedOutput output) {
-DataSource database = server.createDatabase();
-ObservedDataSource observed = new ObservedDataSource(database);
-try (Shop shop = start(observed, database, Access.JDBC, "local", "coordination.jdbc.initialize-schema=never")) {
-long id = shop.createAccount();
-Resource resource = Resource.named("delayed");
-TransactionTemplate snapshot = shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
-Runnable deposit = () -> shop.locked(resource, () -> snapshot.executeWithoutResult(status -> shop.deposit(id, () -> {})));
-CompletableFuture<Boolean> isPaused = new CompletableFuture<>();
-AtomicInteger statementsOfNext = new AtomicInteger();
-CompletableFuture<Void> next = isPaused.thenRunAsync(() -> {
-shop.bean(DistributedLockManager.class).revoke(resource);
-observed.listener.set(sql -> statementsOfNext.incrementAndGet());
-deposit.run(); }, ProgramRun.NEW_THREAD);
-observed.listener.set(sql -> { if (sql.equals("commit")) { isPaused.complete(true); Shop.await(() -> statementsOfNext.get() >= 2); } });
+    @ParameterizedTest
+    @StoreSource(
+            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+            embeddedOnly = "POSTGRESQL")
+    @ExtendWith(OutputCaptureExtension.class)
+    void withoutTheTableTheNextHolderWaitsForADelayedCommit(Server server, CapturedOutput output) {
+        DataSource database = server.createDatabase();
+        ObservedDataSource observed = new ObservedDataSource(database);
+        try (Shop shop = start(observed, database, Access.JDBC, "local", "coordination.jdbc.initialize-schema=never")) {
+            long id = shop.createAccount();
+            Resource resource = Resource.named("delayed");
+            TransactionTemplate snapshot = shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+            Runnable deposit = () ->
+                    shop.locked(resource, () -> snapshot.executeWithoutResult(status -> shop.deposit(id, () -> {})));
+            CompletableFuture<Boolean> isPaused = new CompletableFuture<>();
+            AtomicInteger statementsOfNext = new AtomicInteger();
+            CompletableFuture<Void> next = isPaused.thenRunAsync(
+                    () -> {
+                        shop.bean(DistributedLockManager.class).revoke(resource);
+                        observed.listener.set(sql -> statementsOfNext.incrementAndGet());
+                        deposit.run();
+                    },
+                    ProgramRun.NEW_THREAD);
+            observed.listener.set(sql -> {
+                if (sql.equals("commit")) {
+                    isPaused.complete(true);
+                    Shop.await(() -> statementsOfNext.get() >= 2);
+                }
+            });
 
-assertThatExceptionOfType(LeaseLostException.class).isThrownBy(deposit::run);
-next.join();
+            assertThatExceptionOfType(LeaseLostException.class).isThrownBy(deposit::run);
+            next.join();
 
-assertThat(shop.committedBalance(id)).isEqualTo(2);
-assertThat(output.getAll()).containsOnlyOnce("fall back to advisory locks");
-} }
+            assertThat(shop.committedBalance(id)).isEqualTo(2);
+            assertThat(output.getAll()).containsOnlyOnce("fall back to advisory locks");
+        }
+    }
 
     /** One instance reaches the database as it did at startup. The other uses a router, or has followed a failover. */
     @ParameterizedTest
@@ -260,7 +284,7 @@ assertThat(output.getAll()).containsOnlyOnce("fall back to advisory locks");
             case PROPERTY -> accounts.configured(id, work);
             case OPTION -> locks.run(resource, fenced, lease -> shop.inTransaction(work));
             case RELEASED_BEFORE_COMMIT -> shop.inTransaction(() -> shop.locked(resource, work));
-case ACQUIRED_LEASE -> {
+            case ACQUIRED_LEASE -> {
                 try (Lease lease = locks.acquire(resource, fenced)) {
                     lease.ensureHeld();
                     shop.inTransaction(work);
@@ -292,7 +316,7 @@ case ACQUIRED_LEASE -> {
             forgetLease(id);
             Deposit second = new Deposit(next, id, call);
             second.awaitRead();
-            if (resumption == Resumption.AFTER_NEW_COMMIT ) {
+            if (resumption == Resumption.AFTER_NEW_COMMIT) {
                 second.finish();
             }
             Throwable failure = first.finish();

@@ -1,40 +1,40 @@
 package io.coordination.spring.transaction;
-import static io.coordination.spring.TestEnvironment.V1;
 
+import static io.coordination.spring.TestEnvironment.V1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.annotation.LeaderOnly;
+import io.coordination.annotation.WithLock;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.lock.StaleTokenException;
+import io.coordination.spring.adapter.CoordinationLockProvider;
+import io.coordination.spring.adapter.LeaseLockRegistry;
+import io.coordination.spring.internal.fencing.RequestLeases;
+import io.coordination.spring.internal.fencing.TransactionFences;
+import io.coordination.spring.transaction.Shop.Access;
+import jakarta.servlet.ServletRequestEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.springframework.boot.test.system.CapturedOutput;
-import java.util.function.Consumer;
-import io.coordination.spring.adapter.CoordinationLockProvider;
-import io.coordination.lock.DistributedLockManager;
-import java.time.Duration;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.coordination.election.InstanceCoordinator;
-import java.time.Instant;
-import io.coordination.annotation.LeaderOnly;
-import io.coordination.lock.Lease;
-import io.coordination.spring.adapter.LeaseLockRegistry;
-import java.util.List;
-import net.javacrumbs.shedlock.core.LockConfiguration;
-import io.coordination.lock.LockOptions;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import io.coordination.spring.internal.fencing.RequestLeases;
-import io.coordination.lock.Resource;
-import jakarta.servlet.ServletRequestEvent;
-import net.javacrumbs.shedlock.core.SimpleLock;
-import io.coordination.lock.StaleTokenException;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.coordination.spring.internal.fencing.TransactionFences;
-import org.springframework.transaction.annotation.Transactional;
-import io.coordination.annotation.WithLock;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.coordination.spring.transaction.Shop.Access;
-
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockServletContext;
-import java.util.concurrent.locks.Lock;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Each way to a lock follows the configuration. A later holder is simulated by raising the stored tokens. */
 @Tag("integration")
@@ -47,16 +47,24 @@ class FencedRoutesTests {
     static class Work {
 
         @LeaderOnly("configured")
-        public void asLeader(Runnable work) { work.run(); }
+        public void asLeader(Runnable work) {
+            work.run();
+        }
 
         @LeaderOnly(group = "configured", fenced = false)
-        public void asUnfencedLeader(Runnable work) { work.run(); }
+        public void asUnfencedLeader(Runnable work) {
+            work.run();
+        }
 
         @LeaderOnly(group = "fenced", fenced = true)
-        public void asFencedLeader(Runnable work) { work.run(); }
+        public void asFencedLeader(Runnable work) {
+            work.run();
+        }
 
         @WithLock(name = "declared", fenced = false)
-        public void unfenced(Runnable work) { work.run(); }
+        public void unfenced(Runnable work) {
+            work.run();
+        }
     }
 
     private static Shop startLeader(String... properties) {
@@ -66,15 +74,20 @@ class FencedRoutesTests {
     }
 
     @BeforeAll
-    static void start() { shop = startLeader(); }
+    static void start() {
+        shop = startLeader();
+    }
 
     @AfterAll
-    static void stop() { shop.close(); }
+    static void stop() {
+        shop.close();
+    }
 
     private static boolean isFenced(Shop shop, Consumer<Runnable> route) {
         long id = shop.createAccount();
         try {
-            route.accept(() -> shop.inTransaction(() -> shop.deposit(id, () -> shop.outside.update("update coordination_fence set token = token + 1"))));
+            route.accept(() -> shop.inTransaction(() ->
+                    shop.deposit(id, () -> shop.outside.update("update coordination_fence set token = token + 1"))));
             assertThat(shop.committedBalance(id)).isOne();
             return false;
         } catch (StaleTokenException refusal) {
@@ -93,7 +106,10 @@ class FencedRoutesTests {
 
     @Test
     void defaultsV1FenceOnlyALeaderThatAsksForIt() {
-        try (Shop old = startLeader(V1, "coordination.election.groups.configured.priority=1", "coordination.election.groups.fenced.priority=1")) {
+        try (Shop old = startLeader(
+                V1,
+                "coordination.election.groups.configured.priority=1",
+                "coordination.election.groups.fenced.priority=1")) {
             assertThat(isFenced(old, old.bean(Work.class)::asLeader)).isFalse();
             assertThat(isFenced(old, old.bean(Work.class)::asFencedLeader)).isTrue();
         }
@@ -103,14 +119,27 @@ class FencedRoutesTests {
     void adaptersAreFenced() {
         DistributedLockManager locks = shop.bean(DistributedLockManager.class);
         assertThat(isFenced(shop, work -> {
-            Lock lock = new LeaseLockRegistry(locks, "registry").obtain("key");
-            lock.lock();
-            try { work.run(); } finally { lock.unlock(); }
-        })).isTrue();
+                    Lock lock = new LeaseLockRegistry(locks, "registry").obtain("key");
+                    lock.lock();
+                    try {
+                        work.run();
+                    } finally {
+                        lock.unlock();
+                    }
+                }))
+                .isTrue();
         assertThat(isFenced(shop, work -> {
-            SimpleLock lock = new CoordinationLockProvider(locks).lock(new LockConfiguration(Instant.now(), "provider", Duration.ofMinutes(1), Duration.ZERO)).orElseThrow();
-            try { work.run(); } finally { lock.unlock(); }
-        })).isTrue();
+                    SimpleLock lock = new CoordinationLockProvider(locks)
+                            .lock(new LockConfiguration(
+                                    Instant.now(), "provider", Duration.ofMinutes(1), Duration.ZERO))
+                            .orElseThrow();
+                    try {
+                        work.run();
+                    } finally {
+                        lock.unlock();
+                    }
+                }))
+                .isTrue();
     }
 
     @Test
@@ -119,7 +148,10 @@ class FencedRoutesTests {
         assertThat(isFenced(shop, shop.bean(Work.class)::unfenced)).isFalse();
         locks.run(Resource.named("without-transaction"), LockOptions.defaults(), lease -> {});
         for (String key : List.of("a", "b")) {
-            locks.run(Resource.of("options", key), LockOptions.defaults(), lease -> assertThat(isFenced(shop, Runnable::run)).isFalse());
+            locks.run(
+                    Resource.of("options", key),
+                    LockOptions.defaults(),
+                    lease -> assertThat(isFenced(shop, Runnable::run)).isFalse());
         }
 
         assertThat(output.getAll()).containsOnlyOnce("optionsFor").contains("The lock options is configured as fenced");
@@ -130,7 +162,8 @@ class FencedRoutesTests {
         try (Lease lease = shop.bean(DistributedLockManager.class).acquire(Resource.named("kept"))) {
             assertThat(isFenced(shop, Runnable::run)).isTrue();
 
-            new RequestLeases(() -> shop.bean(TransactionFences.class)).requestDestroyed(new ServletRequestEvent(new MockServletContext(), new MockHttpServletRequest()));
+            new RequestLeases(() -> shop.bean(TransactionFences.class))
+                    .requestDestroyed(new ServletRequestEvent(new MockServletContext(), new MockHttpServletRequest()));
 
             assertThat(isFenced(shop, Runnable::run)).isFalse();
             lease.ensureHeld();

@@ -1,6 +1,5 @@
 package io.coordination.spring.transaction;
 
-import io.coordination.jdbc.internal.fence.FenceDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -8,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.jdbc.internal.fence.FenceDatabase;
 import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;

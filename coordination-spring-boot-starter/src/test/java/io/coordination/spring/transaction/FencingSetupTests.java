@@ -1,15 +1,5 @@
 package io.coordination.spring.transaction;
 
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import com.alibaba.druid.pool.DruidDataSource;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
-import java.util.Map;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import java.sql.SQLException;
-import io.coordination.jdbc.internal.fence.FenceDatabase;
 import static io.coordination.spring.TestEnvironment.V1;
 import static io.coordination.spring.transaction.FencingRulesTests.deposit;
 import static io.coordination.spring.transaction.FencingRulesTests.fencedNames;
@@ -18,25 +8,35 @@ import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import com.alibaba.druid.pool.DruidDataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.jdbc.internal.fence.FenceDatabase;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.transaction.FencingRulesTests.Accounts;
 import io.coordination.spring.transaction.Shop.Access;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.HotSwappableTargetSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
@@ -139,75 +139,102 @@ class FencingSetupTests {
     }
 
     @Test
-@ExtendWith(OutputCaptureExtension.class)
-void lazyRouterMayChooseATenantOrAReadOnlyCopy(CapturedOutput output) {
-DataSource home = Server.POSTGRESQL.createDatabase();
-DataSource tenant = Server.POSTGRESQL.createDatabase();
-ThreadLocal<String> route = new ThreadLocal<>();
-AbstractRoutingDataSource router = new AbstractRoutingDataSource() { @Override protected Object determineCurrentLookupKey() { return route.get(); } };
-try (HikariDataSource copy = Shop.pool(home)) {
-copy.setConnectionInitSql("set default_transaction_read_only = on");
-router.setDefaultTargetDataSource(home);
-router.setTargetDataSources(Map.of("tenant", tenant, "copy", copy));
-router.afterPropertiesSet();
-try (Shop shop = new Shop(new LazyConnectionDataSourceProxy(router), tenant, Access.JDBC, List.of(Accounts.class))) {
-long id = shop.createAccount();
-route.set("copy");
-shop.bean(Accounts.class).run(id, () -> shop.jdbc.queryForList("select * from account"));
-route.set("tenant");
-deposit(shop, id);
-assertThat(output.getAll()).doesNotContain("Choose the tenant");
+    @ExtendWith(OutputCaptureExtension.class)
+    void lazyRouterMayChooseATenantOrAReadOnlyCopy(CapturedOutput output) {
+        DataSource home = Server.POSTGRESQL.createDatabase();
+        DataSource tenant = Server.POSTGRESQL.createDatabase();
+        ThreadLocal<String> route = new ThreadLocal<>();
+        AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return route.get();
+            }
+        };
+        try (HikariDataSource copy = Shop.pool(home)) {
+            copy.setConnectionInitSql("set default_transaction_read_only = on");
+            router.setDefaultTargetDataSource(home);
+            router.setTargetDataSources(Map.of("tenant", tenant, "copy", copy));
+            router.afterPropertiesSet();
+            try (Shop shop =
+                    new Shop(new LazyConnectionDataSourceProxy(router), tenant, Access.JDBC, List.of(Accounts.class))) {
+                long id = shop.createAccount();
+                route.set("copy");
+                shop.bean(Accounts.class).run(id, () -> shop.jdbc.queryForList("select * from account"));
+                route.set("tenant");
+                deposit(shop, id);
+                assertThat(output.getAll()).doesNotContain("Choose the tenant");
 
-route.remove();
-shop.bean(Accounts.class).run(id, () -> { route.set("tenant"); shop.deposit(id, () -> {}); });
-route.remove();
+                route.remove();
+                shop.bean(Accounts.class).run(id, () -> {
+                    route.set("tenant");
+                    shop.deposit(id, () -> {});
+                });
+                route.remove();
 
-assertThat(shop.committedBalance(id)).isEqualTo(2);
-assertThat(output.getAll()).containsOnlyOnce("Choose the tenant");
-} } }
+                assertThat(shop.committedBalance(id)).isEqualTo(2);
+                assertThat(output.getAll()).containsOnlyOnce("Choose the tenant");
+            }
+        }
+    }
 
-@ParameterizedTest
-@StoreSource(value = {"POSTGRESQL", "MARIADB", "MYSQL"}, embeddedOnly = "POSTGRESQL")
-@ExtendWith(OutputCaptureExtension.class)
-void filtersOfDruidAcceptTheStatements(Server server, CapturedOutput output) throws SQLException {
-DataSource database = server.createDatabase();
-Shop.start(database, Access.JDBC, List.of()).close();
-DruidDataSource druid = new DruidDataSource();
-druid.setUrl(((DriverManagerDataSource) server.withOtherUrl(database)).getUrl());
-druid.setUsername(server == Server.POSTGRESQL ? "postgres" : "root");
-druid.setFilters("mergeStat,wall");
-try (Shop shop = new Shop(druid, database, Access.JDBC, List.of(Accounts.class), "coordination.store=local", "coordination.jdbc.initialize-schema=never")) {
-long id = shop.createAccount();
-deposit(shop, id);
-shop.inTransaction(() -> { shop.deposit(id, () -> {}); shop.locked(Resource.of("account", Long.toString(id)), () -> shop.deposit(id, () -> {})); });
+    @ParameterizedTest
+    @StoreSource(
+            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+            embeddedOnly = "POSTGRESQL")
+    @ExtendWith(OutputCaptureExtension.class)
+    void filtersOfDruidAcceptTheStatements(Server server, CapturedOutput output) throws SQLException {
+        DataSource database = server.createDatabase();
+        Shop.start(database, Access.JDBC, List.of()).close();
+        DruidDataSource druid = new DruidDataSource();
+        druid.setUrl(((DriverManagerDataSource) server.withOtherUrl(database)).getUrl());
+        druid.setUsername(server == Server.POSTGRESQL ? "postgres" : null);
+        druid.setMaxWait(30_000);
+        druid.setFilters("mergeStat,wall");
+        try (Shop shop = new Shop(
+                druid,
+                database,
+                Access.JDBC,
+                List.of(Accounts.class),
+                "coordination.store=local",
+                "coordination.jdbc.initialize-schema=never")) {
+            long id = shop.createAccount();
+            deposit(shop, id);
+            shop.inTransaction(() -> {
+                shop.deposit(id, () -> {});
+                shop.locked(Resource.of("account", Long.toString(id)), () -> shop.deposit(id, () -> {}));
+            });
 
-assertThat(shop.committedBalance(id)).isEqualTo(3);
-assertThat(output.getAll()).doesNotContain("merge sql error", "fall back");
-} }
+            assertThat(shop.committedBalance(id)).isEqualTo(3);
+            assertThat(output.getAll()).doesNotContain("merge sql error", "fall back");
+        }
+    }
 
-@Test
-void lockInAnotherStoreWorksWhileTheDatabaseIsDown() {
-DataSource database = Server.POSTGRESQL.createDatabase();
-JdbcTemplate admin = new JdbcTemplate(Server.POSTGRESQL.createDatabase());
-String name = new JdbcTemplate(database).queryForObject("select current_database()", String.class);
-try (Shop shop = new Shop(database, database, Access.JDBC, List.of(Accounts.class), "coordination.store=local")) {
-admin.execute("alter database " + name + " allow_connections false");
-admin.queryForList("select pg_terminate_backend(pid, 10000) from pg_stat_activity where datname = ?", name);
+    @Test
+    void lockInAnotherStoreWorksWhileTheDatabaseIsDown() {
+        DataSource database = Server.POSTGRESQL.createDatabase();
+        JdbcTemplate admin = new JdbcTemplate(Server.POSTGRESQL.createDatabase());
+        String name = new JdbcTemplate(database).queryForObject("select current_database()", String.class);
+        try (Shop shop =
+                new Shop(database, database, Access.JDBC, List.of(Accounts.class), "coordination.store=local")) {
+            admin.execute("alter database " + name + " allow_connections false");
+            admin.queryForList("select pg_terminate_backend(pid, 10000) from pg_stat_activity where datname = ?", name);
 
-shop.locked(Resource.named("outage"), () -> {
-admin.execute("alter database " + name + " allow_connections true");
-assertThat(fencedNames(shop)).isEmpty();
-shop.inTransaction(() -> assertThat(fencedNames(shop)).containsExactly("outage"));
-}); } }
+            shop.locked(Resource.named("outage"), () -> {
+                admin.execute("alter database " + name + " allow_connections true");
+                assertThat(fencedNames(shop)).isEmpty();
+                shop.inTransaction(() -> assertThat(fencedNames(shop)).containsExactly("outage"));
+            });
+        }
+    }
 
-@Test
+    @Test
     void startFailsIfAMethodCannotBeFenced() {
         DataSource database = Server.H2.createDatabase();
         assertThatException()
                 .isThrownBy(() -> Shop.start(
                         database,
                         Access.JDBC,
-                        List.of(Accounts.class, ReactiveMethod.class),
+                        List.of(Job.class, ReactiveMethod.class),
                         "coordination.store=local",
                         "coordination.jdbc.initialize-schema=never"))
                 .withStackTraceContaining("reactive transactions cannot be fenced")

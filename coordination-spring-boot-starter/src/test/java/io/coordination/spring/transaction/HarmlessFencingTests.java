@@ -1,49 +1,51 @@
 package io.coordination.spring.transaction;
 
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.springframework.boot.test.system.CapturedOutput;
-import java.sql.Connection;
-import javax.sql.DataSource;
-import io.coordination.lock.DistributedLockManager;
-import java.time.Duration;
-import org.junit.jupiter.api.extension.ExtendWith;
-import com.zaxxer.hikari.HikariDataSource;
-import java.util.stream.IntStream;
-import io.coordination.jdbc.JdbcFencingGuard;
-import io.coordination.lock.LeaseLostException;
-import java.util.List;
-import io.coordination.lock.LockOptions;
-import org.springframework.mock.web.MockHttpServletRequest;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.junit.jupiter.params.ParameterizedClass;
-import io.coordination.lock.Resource;
-import io.coordination.spring.internal.web.ServletRefusals;
-import java.sql.Statement;
-import io.coordination.jdbc.StoreSource;
-import org.springframework.util.StringUtils;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionTemplate;
-import io.coordination.annotation.WithLock;
+import static io.coordination.spring.transaction.ProgramRun.onOtherThread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import io.coordination.spring.transaction.Shop.Access;
 
-import static io.coordination.spring.transaction.ProgramRun.onOtherThread;
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.annotation.WithLock;
+import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.jdbc.StoreSource;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.spring.internal.web.ServletRefusals;
 import io.coordination.spring.transaction.Entities.Account;
 import io.coordination.spring.transaction.Entities.Card;
 import io.coordination.spring.transaction.FencingRulesTests.Accounts;
+import io.coordination.spring.transaction.Shop.Access;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
-import org.springframework.mock.web.MockHttpServletResponse;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.StringUtils;
 
 /** Programs that are correct without fencing stay correct with it. */
 @ParameterizedClass
-@StoreSource(value = {"POSTGRESQL", "MARIADB", "MYSQL"}, embeddedOnly = "POSTGRESQL")
+@StoreSource(
+        value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+        embeddedOnly = "POSTGRESQL")
 @Tag("integration")
 class HarmlessFencingTests {
 
@@ -69,16 +71,24 @@ class HarmlessFencingTests {
     }
 
     @AfterParameterizedClassInvocation
-    static void stop() { shop.close(); pool.close(); }
+    static void stop() {
+        shop.close();
+        pool.close();
+    }
 
-    private void deposit() { FencingRulesTests.deposit(shop, id); }
+    private void deposit() {
+        FencingRulesTests.deposit(shop, id);
+    }
 
     @Test
     void holderThatHasLostItsLeaseBlocksNobody() {
-        assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> accounts.run(id, () -> shop.deposit(id, () -> {
-            locks.revoke(resource);
-            onOtherThread(this::deposit);
-        })));
+        assertThatExceptionOfType(LeaseLostException.class)
+                .isThrownBy(() -> accounts.run(
+                        id,
+                        () -> shop.deposit(id, () -> {
+                            locks.revoke(resource);
+                            onOtherThread(this::deposit);
+                        })));
 
         assertThat(shop.committedBalance(id)).isOne();
     }
@@ -87,8 +97,10 @@ class HarmlessFencingTests {
     void waitForALockedRowEndsWithTheCallersWait() throws Exception {
         deposit();
         LockOptions once = locks.optionsFor(resource).withWaitAtMost(Duration.ZERO);
-        try (Connection paused = database.getConnection(); Statement statement = paused.createStatement()) {
-            String row = shop.outside.queryForObject("select id from coordination_fence where lock_key = ?", String.class, resource.key());
+        try (Connection paused = database.getConnection();
+                Statement statement = paused.createStatement()) {
+            String row = shop.outside.queryForObject(
+                    "select id from coordination_fence where lock_key = ?", String.class, resource.key());
             paused.setAutoCommit(false);
             statement.execute("update coordination_fence set token = token where id = '" + row + "'");
 
@@ -117,7 +129,9 @@ class HarmlessFencingTests {
         }
     }
 
-    private boolean isHeld() { return shop.hasRow("coordination_lock where lock_key = ? and owner <> ''", resource.key()); }
+    private boolean isHeld() {
+        return shop.hasRow("coordination_lock where lock_key = ? and owner <> ''", resource.key());
+    }
 
     @Test
     void transactionsBetweenManyLocksDoNotCheckThemAll() {
@@ -126,7 +140,9 @@ class HarmlessFencingTests {
         AtomicInteger checkedRows = new AtomicInteger();
         observed.listener.set(sql -> checkedRows.addAndGet(StringUtils.countOccurrencesOf(sql, "when ? then")));
         shop.inTransaction(() -> {
-            for (int i = 0; i < 40; i++) { accounts.run(Shop.newId(), () -> inner.executeWithoutResult(status -> {})); }
+            for (int i = 0; i < 40; i++) {
+                accounts.run(Shop.newId(), () -> inner.executeWithoutResult(status -> {}));
+            }
         });
         observed.listener.remove();
 
@@ -138,11 +154,12 @@ class HarmlessFencingTests {
         shop.outside.update("insert into card (id) values (?)", id);
         Runnable endRequest = shop.openInView();
         try {
-            assertThatExceptionOfType(OptimisticLockingFailureException.class).isThrownBy(() -> shop.locked(resource, () -> {
-                Card card = shop.entities().find(Card.class, id);
-                shop.outside.update("update card set balance = 50, version = 1 where id = ?", id);
-                shop.inTransaction(() -> card.balance = 1);
-            }));
+            assertThatExceptionOfType(OptimisticLockingFailureException.class)
+                    .isThrownBy(() -> shop.locked(resource, () -> {
+                        Card card = shop.entities().find(Card.class, id);
+                        shop.outside.update("update card set balance = 50, version = 1 where id = ?", id);
+                        shop.inTransaction(() -> card.balance = 1);
+                    }));
         } finally {
             endRequest.run();
         }
@@ -152,7 +169,8 @@ class HarmlessFencingTests {
     void staleEntityDoesNotOverwriteAWriteInAutoCommit() {
         Throwable refusal = catchThrowable(() -> shop.inTransaction(() -> {
             shop.entities().find(Account.class, id);
-            onOtherThread(() -> shop.locked(resource, () -> shop.jdbc.update("update account set balance = 50 where id = ?", id)));
+            onOtherThread(() ->
+                    shop.locked(resource, () -> shop.jdbc.update("update account set balance = 50 where id = ?", id)));
             deposit();
         }));
 
@@ -167,7 +185,8 @@ class HarmlessFencingTests {
             shop.bean(JdbcFencingGuard.class).check(locks.current().orElseThrow());
             accounts.runInNewTransaction(id, () -> shop.deposit(id, () -> {}));
 
-            assertThat(shop.jdbc.queryForObject(lastKey.replace("%s", ""), Integer.class)).isEqualTo(7);
+            assertThat(shop.jdbc.queryForObject(lastKey.replace("%s", ""), Integer.class))
+                    .isEqualTo(7);
         });
         assertThat(shop.committedBalance(id)).isOne();
     }
@@ -179,14 +198,16 @@ class HarmlessFencingTests {
         snapshot.executeWithoutResult(status -> {
             shop.jdbc.queryForList("select * from account");
             shop.bean(Announced.class).run();
-            assertThat(output.getAll()).containsPattern("Announced.run .*spring.datasource.hikari.transaction-isolation");
+            assertThat(output.getAll())
+                    .containsPattern("Announced.run .*spring.datasource.hikari.transaction-isolation");
 
             onOtherThread(() -> IntStream.range(0, 10).forEach(i -> accounts.export(() -> {})));
             accounts.export(() -> {});
 
             onOtherThread(this::deposit);
             MockHttpServletResponse response = new MockHttpServletResponse();
-            new ServletRefusals().resolveException(new MockHttpServletRequest(), response, null, (Exception) catchThrowable(this::deposit));
+            new ServletRefusals().resolveException(new MockHttpServletRequest(), response, null, (Exception)
+                    catchThrowable(this::deposit));
             assertThat(response.getStatus()).isEqualTo(409);
             assertThat(response.getHeader("Retry-After")).isEqualTo("1");
         });

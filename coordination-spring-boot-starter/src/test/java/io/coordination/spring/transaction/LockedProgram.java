@@ -36,14 +36,19 @@ final class LockedProgram {
     static final int ACCOUNT = 0;
 
     private final Random random;
-    private final List<Propagation> propagations = new ArrayList<>(List.of(Propagation.REQUIRED, Propagation.REQUIRED, Propagation.REQUIRES_NEW, Propagation.NOT_SUPPORTED));
+    private final List<Propagation> propagations = new ArrayList<>(
+            List.of(Propagation.REQUIRED, Propagation.REQUIRED, Propagation.REQUIRES_NEW, Propagation.NOT_SUPPORTED));
 
-    private LockedProgram(int seed) { random = new Random(seed * 0x9E3779B97F4A7C15L); }
+    private LockedProgram(int seed) {
+        random = new Random(seed * 0x9E3779B97F4A7C15L);
+    }
 
     /** The program has one deposit, because a second could wait for the row of the first. */
     static List<Step> generate(int seed, boolean hasSavepoints) {
         LockedProgram program = new LockedProgram(seed);
-        if (hasSavepoints) { program.propagations.addAll(List.of(Propagation.NESTED, Propagation.NESTED)); }
+        if (hasSavepoints) {
+            program.propagations.addAll(List.of(Propagation.NESTED, Propagation.NESTED));
+        }
         List<Step> deposit = program.surround(program.random.nextInt(3) == 0 ? Action.SPLIT_DEPOSIT : Action.DEPOSIT);
         return program.surround(new Locked(ACCOUNT, program.random.nextBoolean(), deposit));
     }
@@ -56,17 +61,24 @@ final class LockedProgram {
     }
 
     private static int depth(Step step) {
-        List<Step> body = step instanceof Transaction transaction ? transaction.body() : step instanceof Locked locked ? locked.body() : List.of();
+        List<Step> body = step instanceof Transaction transaction
+                ? transaction.body()
+                : step instanceof Locked locked ? locked.body() : List.of();
         return body.stream().mapToInt(inner -> 1 + depth(inner)).max().orElse(0);
     }
 
     private List<Step> steps(int depth) {
-        return Stream.<Step>generate(() -> depth > 0 && random.nextInt(3) == 0 ? wrap(steps(depth - 1)) : Action.values()[random.nextInt(6)])
-                .limit(random.nextInt(3)).toList();
+        return Stream.<Step>generate(() -> depth > 0 && random.nextInt(3) == 0
+                        ? wrap(steps(depth - 1))
+                        : Action.values()[random.nextInt(6)])
+                .limit(random.nextInt(3))
+                .toList();
     }
 
     private Step wrap(List<Step> body) {
-        if (random.nextInt(3) == 0) { return new Locked(random.nextInt(2), random.nextBoolean(), body); }
+        if (random.nextInt(3) == 0) {
+            return new Locked(random.nextInt(2), random.nextBoolean(), body);
+        }
         Propagation propagation = propagations.get(random.nextInt(propagations.size()));
         return new Transaction(propagation, propagation != Propagation.REQUIRED && random.nextInt(3) == 0, body);
     }

@@ -1,10 +1,10 @@
 package io.coordination.spring.transaction;
 
-import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.Resource;
 import static io.coordination.spring.TestEnvironment.overriding;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Resource;
 import io.coordination.spring.autoconfigure.EnableStarter;
 import io.coordination.spring.transaction.Entities.Account;
 import jakarta.persistence.EntityManager;
@@ -193,10 +193,15 @@ final class Shop implements AutoCloseable {
     }
 
     /** Runs the work under a lock from code, with the configured options. */
-void locked(Resource resource, Runnable work) {
-try { bean(DistributedLockManager.class).run(resource, lease -> work.run()); } catch (InterruptedException interrupted) { throw new IllegalStateException(interrupted); } }
+    void locked(Resource resource, Runnable work) {
+        try {
+            bean(DistributedLockManager.class).run(resource, lease -> work.run());
+        } catch (InterruptedException interrupted) {
+            throw new IllegalStateException(interrupted);
+        }
+    }
 
-/** Commits an account without money, and returns its id. */
+    /** Commits an account without money, and returns its id. */
     long createAccount() {
         long id = newId();
         outside.update("insert into account (id) values (?)", id);

@@ -53,7 +53,7 @@ class UnreadableEntityTests {
             value = {"POSTGRESQL", "MARIADB", "MYSQL"},
             embeddedOnly = "POSTGRESQL")
     void resultClassWithoutATableAndOpenStreamDoNotFailTheCaller(Server server) {
-        
+
         try (Shop shop = Shop.start(server.createDatabase(), Access.JPA, List.of(Locks.class))) {
             List<Long> ids = List.of(shop.createAccount(), shop.createAccount(), shop.createAccount());
             Locks locks = shop.bean(Locks.class);

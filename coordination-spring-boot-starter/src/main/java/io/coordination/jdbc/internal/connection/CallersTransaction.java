@@ -192,11 +192,34 @@ public final class CallersTransaction {
         return checked != null && sendWithCommit(checked, commit -> runExplained(commit, failure));
     }
 
-    /** Sends statements that end with the commit, where a division by zero means the given failure. Returns false if that is not possible. */
-public static boolean commitWith(ThreadTransaction transaction, Connection connection, Sql statements, Supplier<RuntimeException> failure) {
-return transaction.commitWith(() -> runExplained(() -> Database.callOnCallers(connection, jdbc -> execute(jdbc, statements)), failure)); }
+    /**
+     * Schedules a change for the round trip of the commit. Unless it changes this number of rows, the commit throws the given exception.
+     *
+     * @param runAlone runs and checks the change if it cannot share that round trip
+     */
+    public static void changeLast(
+            ThreadTransaction transaction,
+            Session jdbc,
+            Sql change,
+            int rows,
+            Supplier<RuntimeException> failure,
+            Runnable runAlone) {
+        Dialect dialect = jdbc.dialect();
+        Sql checked = dialect.failUnlessChanged(change, rows);
+        Function<List<Sql>, Sql> joinWithCommit = dialect.joinWithCommit(jdbc);
+        if (checked == null || joinWithCommit == null) {
+            runAlone.run();
+            return;
+        }
+        Runnable commit = () -> Database.callOnCallers(
+                jdbc.connection(), last -> execute(last, joinWithCommit.apply(dialect.usingIndexes(checked))));
+        if (!transaction.commitWithCheck(new LastStatement(checked, refusal -> explain(refusal, failure), runAlone))
+                && !transaction.commitWith(() -> runExplained(commit, failure))) {
+            runAlone.run();
+        }
+    }
 
-/**
+    /**
      * Deletes one row, if possible in one round trip with the commit. If the row is missing, this call or the commit
      * throws the given exception.
      */
@@ -218,7 +241,7 @@ return transaction.commitWith(() -> runExplained(() -> Database.callOnCallers(co
             isScheduled = require().commitWith(() -> runExplained(commit, failure));
         } else {
             LastStatement last = new LastStatement(checked, refusal -> explain(refusal, failure), deleteAlone);
-            isScheduled = require().commitWithCheck(last);
+            isScheduled = !require().isCompleting() && require().commitWithCheck(last);
         }
         if (!isScheduled) {
             deleteAlone.run();

@@ -150,10 +150,14 @@ public final class Database {
     }
 
     /** Like {@link #runOn}. The timeout of the caller's transaction does not apply, as it does not to a commit. */
-public static <T> T callOnCallers(Connection connection, Function<Session, T> statements) {
-return withSession(new ThreadBoundDataSource(), connection, jdbc -> jdbc.ask(open -> Timeouts.runWithTimeout(open, () -> statements.apply(jdbc)))); }
+    public static <T> T callOnCallers(Connection connection, Function<Session, T> statements) {
+        return withSession(
+                new ThreadBoundDataSource(),
+                connection,
+                jdbc -> jdbc.ask(open -> Timeouts.runWithTimeout(open, () -> statements.apply(jdbc))));
+    }
 
-/** Returns a connection that the caller may keep, and must close. */
+    /** Returns a connection that the caller may keep, and must close. */
     public Connection openConnection() throws SQLException {
         Connection connection = connections.open();
         try {

@@ -211,7 +211,10 @@ public final class OwnConnections implements Connections, AutoCloseable {
     }
 
     /** Whether the last check has found that calls can bypass the application's pool. */
-public boolean bypassesPool() { Route known = route.get(); return known != null && known.pool() != null; }
+    public boolean bypassesPool() {
+        Route known = route.get();
+        return known != null && known.pool() != null;
+    }
 
     private Route currentRoute() throws SQLException {
         Route known = route.get();
@@ -272,12 +275,15 @@ public boolean bypassesPool() { Route known = route.get(); return known != null 
      *
      * @return whether calls bypass the pool
      */
-public boolean verifyAgainst(Session caller) {
-// A check that holds the lock may be waiting for the pool
-if (route.get() == null) {
-Destination expected = caller.destination();
-worker.get(() -> route.get() == null && tryUse(Origin.of(dataSource), mismatches.get(), expected, true) == null); }
-return bypassesPool(); }
+    public boolean verifyAgainst(Session caller) {
+        // A check that holds the lock may be waiting for the pool
+        if (route.get() == null) {
+            Destination expected = caller.destination();
+            worker.get(() ->
+                    route.get() == null && tryUse(Origin.of(dataSource), mismatches.get(), expected, true) == null);
+        }
+        return bypassesPool();
+    }
 
     /** Switches to own connections if one leads to the destination. Otherwise, returns the reason why not. */
     private @Nullable String tryUse(Origin origin, int seenMismatches, Destination expected, boolean needsTable) {

@@ -41,8 +41,7 @@ public final class RequestBatcher<T, R extends @Nullable Object> {
     }
 
     /** Like {@link #send}, but returns null after the given time. The request is still sent. */
-    public @Nullable
-    R trySend(T item, Duration maxWait) {
+    public @Nullable R trySend(T item, Duration maxWait) {
         return await(submit(item).completeOnTimeout(null, maxWait.toNanos(), TimeUnit.NANOSECONDS));
     }
 

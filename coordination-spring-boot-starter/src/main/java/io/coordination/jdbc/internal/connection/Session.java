@@ -41,9 +41,11 @@ public final class Session extends JdbcTemplate {
     }
 
     /** Returns the user and the URL. May cost a round trip. */
-public String login() { return ask(open -> open.getMetaData().getUserName() + " at " + Destination.urlOf(open)); }
+    public String login() {
+        return ask(open -> open.getMetaData().getUserName() + " at " + Destination.urlOf(open));
+    }
 
-/** May cost a round trip. */
+    /** May cost a round trip. */
     public Destination destination() {
         return ask(Destination::of);
     }

@@ -51,10 +51,12 @@ public final class Statements {
             Session jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
         List<String> idleLimit = statements.dialect.idleLimitStatements(jdbc);
-try { idleLimit.stream().limit(1).forEach(sql -> statements.execute(new Sql(sql)));
-begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)));
+        try {
+            idleLimit.stream().limit(1).forEach(sql -> statements.execute(new Sql(sql)));
+            begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)));
             T result = body.apply(statements);
-            statements.execute(new Sql("commit")); idleLimit.stream().skip(1).forEach(sql -> statements.execute(new Sql(sql)));
+            statements.execute(new Sql("commit"));
+            idleLimit.stream().skip(1).forEach(sql -> statements.execute(new Sql(sql)));
             statements.send();
             return result;
         } catch (RuntimeException | Error failure) {
@@ -65,7 +67,8 @@ begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)))
 
     private static void rollBack(Session jdbc, Throwable cause) {
         try {
-            jdbc.execute("rollback"); jdbc.dialect().idleLimitStatements(jdbc).stream().skip(1).forEach(jdbc::execute);
+            jdbc.execute("rollback");
+            jdbc.dialect().idleLimitStatements(jdbc).stream().skip(1).forEach(jdbc::execute);
         } catch (DataAccessException failure) {
             cause.addSuppressed(failure);
         }

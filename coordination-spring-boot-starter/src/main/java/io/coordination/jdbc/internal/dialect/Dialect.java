@@ -262,8 +262,10 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return null;
     }
 
-/** Returns the statements before and after a transaction that limit its idle time, or none if nothing is needed. */
-default List<String> idleLimitStatements(JdbcOperations jdbc) { return List.of(); }
+    /** Returns the statements before and after a transaction that limit its idle time, or none if nothing is needed. */
+    default List<String> idleLimitStatements(JdbcOperations jdbc) {
+        return List.of();
+    }
 
     /**
      * Returns a single statement that assigns messages the positions after the head of their topic and advances the
@@ -360,9 +362,11 @@ default List<String> idleLimitStatements(JdbcOperations jdbc) { return List.of()
     }
 
     /** Returns a query whose last column changes whenever the caller's transaction writes. */
-default String writeCountersQuery() { throw new UnsupportedOperationException(); }
+    default String writeCountersQuery() {
+        throw new UnsupportedOperationException();
+    }
 
-/** Whether the failure of a statement makes all later ones fail, until the caller rolls back. */
+    /** Whether the failure of a statement makes all later ones fail, until the caller rolls back. */
     default boolean abortsAfterFailure() {
         return false;
     }
@@ -476,6 +480,4 @@ default String writeCountersQuery() { throw new UnsupportedOperationException();
             return false;
         }
     }
-
-    
 }

@@ -31,9 +31,10 @@ public enum DriverTransactionStatus {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /** Wraps the connections of a Druid pool that has filters. */
-private static final @Nullable Class<?> DRUID_PROXY_TYPE = findClass("com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl");
+    private static final @Nullable Class<?> DRUID_PROXY_TYPE =
+            findClass("com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl");
 
-private final @Nullable Class<?> type;
+    private final @Nullable Class<?> type;
     private final List<String> getters;
 
     /** Returns the status under the name that PostgreSQL's driver uses. */
@@ -48,13 +49,16 @@ private final @Nullable Class<?> type;
     }
 
     private static @Nullable Class<?> findClass(String name) {
-ClassLoader loader = DriverTransactionStatus.class.getClassLoader();
-return ClassUtils.isPresent(name, loader) ? ClassUtils.resolveClassName(name, loader) : null; }
+        ClassLoader loader = DriverTransactionStatus.class.getClassLoader();
+        return ClassUtils.isPresent(name, loader) ? ClassUtils.resolveClassName(name, loader) : null;
+    }
 
-/** Whether the pool parses each statement, and may reject a block or several statements at once. */
-static boolean isParsedByPool(Connection connection) throws SQLException { return DRUID_PROXY_TYPE != null && connection.isWrapperFor(DRUID_PROXY_TYPE); }
+    /** Whether the pool parses each statement, and may reject a block or several statements at once. */
+    static boolean isParsedByPool(Connection connection) throws SQLException {
+        return DRUID_PROXY_TYPE != null && connection.isWrapperFor(DRUID_PROXY_TYPE);
+    }
 
-/** Returns false only if the driver knows that the transaction has not run any statement. */
+    /** Returns false only if the driver knows that the transaction has not run any statement. */
     public static boolean mayHaveRunStatements(Connection connection) throws SQLException {
         return !"IDLE".equals(read(connection));
     }

@@ -101,9 +101,12 @@ record H2Dialect() implements Dialect {
     }
 
     /** H2 tells only whether the transaction has written at all. */
-@Override public String writeCountersQuery() { return "select case when transaction_id() is null then '' else cast(random_uuid() as varchar) end"; }
+    @Override
+    public String writeCountersQuery() {
+        return "select case when transaction_id() is null then '' else cast(random_uuid() as varchar) end";
+    }
 
-@Override
+    @Override
     public String bigintParameter() {
         return "cast(? as bigint)";
     }

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,7 @@ public record MySqlDialect() implements Dialect {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /** The dedicated connections, and whether each accepts several statements at once. */
-private static final Map<Connection, Boolean> DEDICATED = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<Connection, Boolean> DEDICATED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("", "values($1)");
 
@@ -48,9 +47,9 @@ private static final Map<Connection, Boolean> DEDICATED = Collections.synchroniz
             " + 0 * last_insert_id(if(owner = values(owner) and next_ticket = 0 and others_wait = 0, token_base, 0))";
 
     /** Makes a write return a generated key, without changing the last one that the application has generated. */
-private static final String REFUSAL = "last_insert_id(greatest(last_insert_id(), 1))";
+    private static final String REFUSAL = "last_insert_id(greatest(last_insert_id(), 1))";
 
-private static final String CHARACTER_SET_QUERY = "select min(character_set_name) from information_schema.columns"
+    private static final String CHARACTER_SET_QUERY = "select min(character_set_name) from information_schema.columns"
             + " where table_schema = coalesce(nullif(?, ''), database()) and table_name = ? and character_set_name is not null";
 
     @Override
@@ -87,7 +86,8 @@ private static final String CHARACTER_SET_QUERY = "select min(character_set_name
 
     /** The URL, the pool's properties or a proxy may forbid several statements at once. */
     @Override
-    public void inspectDedicatedConnection(Connection connection) { DEDICATED.put(connection, false);
+    public void inspectDedicatedConnection(Connection connection) {
+        DEDICATED.put(connection, false);
         try (PreparedStatement probe = connection.prepareStatement("do ?; select ?")) {
             probe.setInt(1, 1);
             probe.setInt(2, 2);
@@ -101,8 +101,8 @@ private static final String CHARACTER_SET_QUERY = "select min(character_set_name
 
     @Override
     public boolean canSendTogether(JdbcOperations jdbc) {
-        return Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
-                DEDICATED.getOrDefault(DriverTransactionStatus.unwrap(connection), false)));
+        return Boolean.TRUE.equals(jdbc.execute(
+                (Connection connection) -> DEDICATED.getOrDefault(DriverTransactionStatus.unwrap(connection), false)));
     }
 
     @Override
@@ -246,11 +246,15 @@ private static final String CHARACTER_SET_QUERY = "select min(character_set_name
     }
 
     /** Without this, the rows of an instance that is cut off would stay locked on MySQL for the whole {@code wait_timeout}. */
-@Override public List<String> idleLimitStatements(JdbcOperations jdbc) {
-boolean isDedicated = DEDICATED.containsKey(jdbc.execute(DriverTransactionStatus::unwrap));
-return isDedicated && !isMariaDb(jdbc) ? List.of("set session wait_timeout = 5", idleTransactionTimeout()) : List.of(); }
+    @Override
+    public List<String> idleLimitStatements(JdbcOperations jdbc) {
+        boolean isDedicated = DEDICATED.containsKey(jdbc.execute(DriverTransactionStatus::unwrap));
+        return isDedicated && !isMariaDb(jdbc)
+                ? List.of("set session wait_timeout = 5", idleTransactionTimeout())
+                : List.of();
+    }
 
-@Override
+    @Override
     public Sql positionIn(String column, List<String> values) {
         return new Sql("field(" + column + ", ?".repeat(values.size()) + ")", values.toArray());
     }
@@ -271,10 +275,12 @@ return isDedicated && !isMariaDb(jdbc) ? List.of("set session wait_timeout = 5",
      */
     @Override
     public int insertIfAbsent(JdbcOperations jdbc, Sql insert) {
-        return executeUnlessRefused(jdbc, new Sql("").add(insert).add(" on duplicate key update id = if(" + REFUSAL + ", id, id)")); }
+        return executeUnlessRefused(
+                jdbc, new Sql("").add(insert).add(" on duplicate key update id = if(" + REFUSAL + ", id, id)"));
+    }
 
-/** Returns the update count, or 0 if the statement has evaluated {@link #REFUSAL}. */
-private static int executeUnlessRefused(JdbcOperations jdbc, Sql upsert) {
+    /** Returns the update count, or 0 if the statement has evaluated {@link #REFUSAL}. */
+    private static int executeUnlessRefused(JdbcOperations jdbc, Sql upsert) {
         return Objects.requireNonNull(jdbc.execute(
                 connection -> connection.prepareStatement(upsert.text(), Statement.RETURN_GENERATED_KEYS),
                 (PreparedStatement statement) -> {
@@ -292,8 +298,10 @@ private static int executeUnlessRefused(JdbcOperations jdbc, Sql upsert) {
      */
     @Override
     public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        String upsert = mark.insertSql("") + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), values(%1$s), if(%3$s, %1$s, %1$s))".formatted(mark.column(), mark.operator(), REFUSAL);
-return executeUnlessRefused(jdbc, new Sql(upsert, mark.values().toArray())) != 0
+        String upsert = mark.insertSql("")
+                + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), values(%1$s), if(%3$s, %1$s, %1$s))"
+                        .formatted(mark.column(), mark.operator(), REFUSAL);
+        return executeUnlessRefused(jdbc, new Sql(upsert, mark.values().toArray())) != 0
                 // With useAffectedRows, the driver returns nothing if the row already had this number
                 || (mark.operator().equals("<=")
                         && lockHighWaterMark(jdbc, mark).contains(mark.number()));
@@ -312,9 +320,12 @@ return executeUnlessRefused(jdbc, new Sql(upsert, mark.values().toArray())) != 0
                         .replace("`", "``") + "`." + table;
     }
 
-    @Override public String writeCountersQuery() { return "show session status where variable_name regexp '^Com_(insert|update|delete|replace|load)'"; }
+    @Override
+    public String writeCountersQuery() {
+        return "show session status where variable_name regexp '^Com_(insert|update|delete|replace|load)'";
+    }
 
-/** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */
+    /** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */
     private static long executeForLastInsertId(JdbcOperations jdbc, Sql update) {
         return Objects.requireNonNull(jdbc.execute(
                 connection -> connection.prepareStatement(update.text(), Statement.RETURN_GENERATED_KEYS),

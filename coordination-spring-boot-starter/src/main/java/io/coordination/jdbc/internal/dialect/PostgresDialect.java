@@ -240,7 +240,8 @@ public record PostgresDialect() implements Dialect {
         return HAS_DRIVER
                 && Boolean.TRUE.equals(
                         jdbc.execute((Connection connection) -> connection.isWrapperFor(PGConnection.class)
-                                && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0 && !DriverTransactionStatus.isParsedByPool(connection)));
+                                && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0
+                                && !DriverTransactionStatus.isParsedByPool(connection)));
     }
 
     /**
@@ -388,8 +389,11 @@ public record PostgresDialect() implements Dialect {
 
     @Override
     public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        String onConflict = " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s".formatted(mark.column(), mark.operator());
-return jdbc.update(mark.insertSql(" as mark") + onConflict, mark.values().toArray()) == 1;
+        String onConflict = " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s"
+                .formatted(mark.column(), mark.operator());
+        return jdbc.update(
+                        mark.insertSql(" as mark") + onConflict, mark.values().toArray())
+                == 1;
     }
 
     @Override
@@ -415,9 +419,11 @@ return jdbc.update(mark.insertSql(" as mark") + onConflict, mark.values().toArra
                 .isEmpty();
     }
 
-    @Override public String writeCountersQuery() {
-return "select case when txid_current_if_assigned() is null then '' when current_setting('track_counts') = 'off'"
-+ " then concat(random()) else (select concat(sum(pg_stat_get_xact_tuples_inserted(relation)"
-+ " + pg_stat_get_xact_tuples_updated(relation) + pg_stat_get_xact_tuples_deleted(relation)))"
-+ " from pg_locks where pid = pg_backend_pid() and mode = 'RowExclusiveLock') end"; }
+    @Override
+    public String writeCountersQuery() {
+        return "select case when txid_current_if_assigned() is null then '' when current_setting('track_counts') = 'off'"
+                + " then concat(random()) else (select concat(sum(pg_stat_get_xact_tuples_inserted(relation)"
+                + " + pg_stat_get_xact_tuples_updated(relation) + pg_stat_get_xact_tuples_deleted(relation)))"
+                + " from pg_locks where pid = pg_backend_pid() and mode = 'RowExclusiveLock') end";
+    }
 }

@@ -104,7 +104,11 @@ public enum RollbackBehavior {
         DatabaseMetaData database = connection.getMetaData();
         return switch (database.getDatabaseProductName()) {
             case "PostgreSQL" -> POSTGRESQL;
-            case "MariaDB", "MySQL" -> database.getDatabaseProductVersion().contains("MariaDB") && !DriverTransactionStatus.isParsedByPool(connection) ? MARIADB : MYSQL;
+            case "MariaDB", "MySQL" ->
+                database.getDatabaseProductVersion().contains("MariaDB")
+                                && !DriverTransactionStatus.isParsedByPool(connection)
+                        ? MARIADB
+                        : MYSQL;
             case "H2" -> H2;
             default -> UNKNOWN;
         };

@@ -54,11 +54,11 @@ public final class SqlErrors {
     private static final Set<Integer> TOO_MANY_CONNECTIONS_CODES = Set.of(1040, 1203, 1226);
 
     /** The MariaDB and MySQL error codes for a read-only server, followed by the H2 code. */
-private static final Set<Integer> READ_ONLY_CODES = Set.of(1290, 1836, 90097);
+    private static final Set<Integer> READ_ONLY_CODES = Set.of(1290, 1836, 90097);
 
-private static final int NEEDS_ROW_BASED_LOG = 1665;
+    private static final int NEEDS_ROW_BASED_LOG = 1665;
 
-private SqlErrors() {}
+    private SqlErrors() {}
 
     /** Whether the database is running, but rejects the credentials or has reached its connection limit. */
     public static boolean isLoginRefused(Exception failure) {
@@ -128,12 +128,16 @@ private SqlErrors() {}
     }
 
     /** Whether the transaction or the server is read-only. */
-public static boolean isReadOnly(Exception failure) { return sqlState(failure).equals("25006") || READ_ONLY_CODES.contains(errorCode(failure)); }
+    public static boolean isReadOnly(Exception failure) {
+        return sqlState(failure).equals("25006") || READ_ONLY_CODES.contains(errorCode(failure));
+    }
 
-/** Whether the server lacks a feature that the statement needs, because of its version or its settings. */
-public static boolean isUnsupported(Exception failure) { return isRejected(failure) || sqlState(failure).equals("0A000") || errorCode(failure) == NEEDS_ROW_BASED_LOG; }
+    /** Whether the server lacks a feature that the statement needs, because of its version or its settings. */
+    public static boolean isUnsupported(Exception failure) {
+        return isRejected(failure) || sqlState(failure).equals("0A000") || errorCode(failure) == NEEDS_ROW_BASED_LOG;
+    }
 
-public static boolean isSerializationFailure(Exception failure) {
+    public static boolean isSerializationFailure(Exception failure) {
         return sqlState(failure).equals("40001");
     }
 

@@ -1,39 +1,39 @@
 package io.coordination.jdbc.internal.fence;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.coordination.jdbc.internal.connection.CachedRead;
-import java.util.Collections;
-import java.sql.Connection;
-import io.coordination.jdbc.internal.connection.ConnectionGroup;
-import org.springframework.dao.DataAccessException;
-import javax.sql.DataSource;
-import io.coordination.jdbc.internal.connection.Database;
-import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
-import java.time.Duration;
-import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.FenceTable;
+import io.coordination.jdbc.internal.connection.CachedRead;
+import io.coordination.jdbc.internal.connection.ConnectionGroup;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import io.coordination.jdbc.internal.schema.MissingTableException;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import io.coordination.jdbc.internal.connection.Origin;
 import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.PendingLookupException;
-import io.coordination.runtime.SerialTask;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.schema.TableSet;
-import java.util.concurrent.ThreadLocalRandom;
-import io.coordination.jdbc.internal.transaction.ThreadTransaction;
-import io.coordination.time.TimeSource;
-import java.util.WeakHashMap;
-import io.coordination.runtime.Workers;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.MissingTableException;
+import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.runtime.SerialTask;
+import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 
 /** The database that has the fence table: that of the application, or the default one of its router. Thread-safe. */
 public final class FenceDatabase implements AutoCloseable {
@@ -53,17 +53,24 @@ public final class FenceDatabase implements AutoCloseable {
     }
 
     /** @param problem why the table is not used, or not fully; otherwise empty */
-    private record Setup(Origin origin, Dialect dialect, String login, @Nullable FenceRows rows, boolean canRaise, String problem) {}
+    private record Setup(
+            Origin origin,
+            Dialect dialect,
+            String login,
+            @Nullable FenceRows rows,
+            boolean canRaise,
+            String problem) {}
 
     final FenceTable table;
     final FenceWaits waits;
     final TokenRaiser raiser = new TokenRaiser(this);
-    
-private final @Nullable DataSource dataSource;
-private final TableSet tables;
+
+    private final @Nullable DataSource dataSource;
+    private final TableSet tables;
     private final @Nullable OwnConnections connections;
     private final CachedRead<Setup> setup = new CachedRead<>(this::readSetup);
-    private final SerialTask recheck = SerialTask.standalone("Reading the fence table", "coordination-fences", this::recheck);
+    private final SerialTask recheck =
+            SerialTask.standalone("Reading the fence table", "coordination-fences", this::recheck);
     private final SerialTask sweeper;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final AtomicBoolean isDown = new AtomicBoolean();
@@ -73,15 +80,33 @@ private final TableSet tables;
     private final Map<Connection, Access> accesses = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** @param ofLocks has the table if the application has no single default database */
-public FenceDatabase(@Nullable DataSource dataSource, @Nullable DataSource ofLocks, FenceTable table, FenceWaits waits, ConnectionGroup group, TimeSource time, Scheduler scheduler) {
+    public FenceDatabase(
+            @Nullable DataSource dataSource,
+            @Nullable DataSource ofLocks,
+            FenceTable table,
+            FenceWaits waits,
+            ConnectionGroup group,
+            TimeSource time,
+            Scheduler scheduler) {
         this.dataSource = dataSource == null ? null : KnownDataSources.unwrapTransactionAwareProxy(dataSource);
         this.table = table;
         this.waits = waits;
         this.tables = new TableSet(Feature.FENCE, table.name());
-        DataSource target = Optional.ofNullable(KnownDataSources.defaultTarget(dataSource)).orElse(ofLocks);
-        this.connections = target == null ? null : new OwnConnections(target, table.name(), dialect -> null,
-                reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
-        this.sweeper = new SerialTask("Deleting the rows of fenced locks", this::sweep, Workers.onDemand("coordination-sweeper"), time, scheduler);
+        DataSource target =
+                Optional.ofNullable(KnownDataSources.defaultTarget(dataSource)).orElse(ofLocks);
+        this.connections = target == null
+                ? null
+                : new OwnConnections(
+                        target,
+                        table.name(),
+                        dialect -> null,
+                        reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
+        this.sweeper = new SerialTask(
+                "Deleting the rows of fenced locks",
+                this::sweep,
+                Workers.onDemand("coordination-sweeper"),
+                time,
+                scheduler);
         if (connections != null) {
             connections.onSwitch(this::forget);
             group.add(connections);
@@ -90,14 +115,22 @@ public FenceDatabase(@Nullable DataSource dataSource, @Nullable DataSource ofLoc
         }
     }
 
-    public TokenRaiser raiser() { return raiser; }
+    public TokenRaiser raiser() {
+        return raiser;
+    }
 
     /** Whether statements on the application's data source take part in the transaction. */
-public boolean isUsedBy(ThreadTransaction transaction) { return dataSource != null && ThreadTransaction.on(dataSource) == transaction; }
+    public boolean isUsedBy(ThreadTransaction transaction) {
+        return dataSource != null && ThreadTransaction.on(dataSource) == transaction;
+    }
 
-boolean isRouted() { return KnownDataSources.isRouted(dataSource); }
+    boolean isRouted() {
+        return KnownDataSources.isRouted(dataSource);
+    }
 
-Database outside() { return new Database(Objects.requireNonNull(connections), TIMEOUT, tables); }
+    Database outside() {
+        return new Database(Objects.requireNonNull(connections), TIMEOUT, tables);
+    }
 
     private Setup readSetup() {
         Origin origin = outside().origin();
@@ -111,7 +144,8 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
                     rows.probeRaise(jdbc);
                     canRaise = true;
                 } else if (rows != null) {
-                    problem = "The table " + table.name() + " lacks the column used_at, so its rows are never deleted. Run the starter's scripts for release 0.4.";
+                    problem = "The table " + table.name()
+                            + " lacks the column used_at, so its rows are never deleted. Run the starter's scripts for release 0.4.";
                 }
             } catch (DataAccessException failure) {
                 if (SqlErrors.isTableUnusable(failure) || SqlErrors.isReadOnly(failure)) {
@@ -119,7 +153,8 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
                 } else if (!SqlErrors.isUnsupported(failure)) {
                     throw failure;
                 }
-                problem = String.valueOf(tables.translateFailure(tables.explain(jdbc, failure), "").getMessage());
+                problem = String.valueOf(tables.translateFailure(tables.explain(jdbc, failure), "")
+                        .getMessage());
             }
             return new Setup(origin, jdbc.dialect(), jdbc.login(), rows, canRaise, problem);
         });
@@ -140,7 +175,9 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
     /** Whether {@link #rows} and {@link #access} are valid. Takes no connection. */
     boolean isKnown() {
         Setup known = latest;
-        if (known != null && outside().isReplaced(known.origin())) { forget(); }
+        if (known != null && outside().isReplaced(known.origin())) {
+            forget();
+        }
         return connections == null || latest != null;
     }
 
@@ -153,7 +190,9 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
 
     /** Like {@link #lookUp()}, but usually needs no further connection of the pool. */
     void lookUp(Session caller) {
-        if (connections != null && !isKnown() && connections.verifyAgainst(caller)) { readSetup(); }
+        if (connections != null && !isKnown() && connections.verifyAgainst(caller)) {
+            readSetup();
+        }
         lookUp();
     }
 
@@ -162,7 +201,9 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
         try {
             Setup found = connections == null || isDown.get() ? null : setup.get();
             if (found != null && found.rows() == null && !AdvisoryLocks.existIn(found.dialect()) && !isRouted()) {
-                return found.dialect().isSupported() ? found.problem() : "only PostgreSQL, MariaDB, MySQL and H2 are supported.";
+                return found.dialect().isSupported()
+                        ? found.problem()
+                        : "only PostgreSQL, MariaDB, MySQL and H2 are supported.";
             }
             warnOfFallback();
         } catch (DataAccessException unavailable) {
@@ -175,20 +216,28 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
     void warnOfFallback() {
         Setup known = latest;
         if (known != null && !known.problem().isEmpty() && hasWarned.compareAndSet(false, true)) {
-            log.warn("Fenced locks fall back to advisory locks, which protect only reads in transactions. {}", known.problem());
+            log.warn(
+                    "Fenced locks fall back to advisory locks, which protect only reads in transactions. {}",
+                    known.problem());
         }
     }
 
-    @Nullable FenceRows rows() {
+    @Nullable
+    FenceRows rows() {
         Setup known = latest;
         return known == null ? null : known.rows();
     }
 
     /** Returns null unless tokens can be raised without the pool. */
-    @Nullable FenceRows raisableRows() {
+    @Nullable
+    FenceRows raisableRows() {
         Setup known = latest;
-        if (known == null || connections == null || !known.dialect().isSupported()) { return null; }
-        if (known.canRaise() && connections.bypassesPool()) { return known.rows(); }
+        if (known == null || connections == null || !known.dialect().isSupported()) {
+            return null;
+        }
+        if (known.canRaise() && connections.bypassesPool()) {
+            return known.rows();
+        }
         recheck.requestAfter(RECHECK_DELAY);
         return null;
     }
@@ -201,36 +250,51 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
 
     Access access(Session caller) {
         Connection physical = DriverTransactionStatus.unwrap(caller.connection());
-        Access access = accesses.get(physical);
-        Setup known = latest;
-        if (access == null && known != null && !known.origin().isKnown() && !known.login().equals(caller.login())) {
+        Setup former = latest;
+        if (former != null
+                && !former.origin().isKnown()
+                && !accesses.containsKey(physical)
+                && !former.login().equals(caller.login())) {
             // Behind a data source of an unknown kind, only this shows that the pool may have been replaced
             setup.tryGetUnless(any -> true);
         }
         lookUp(caller);
-        known = latest;
-        FenceRows rows = known == null ? null : known.rows();
-        if (known == null || rows == null || !caller.dialect().equals(known.dialect())) { return Access.NONE; }
-        if (access == null) {
-            boolean isDirect = known.login().equals(caller.login());
-            boolean reaches = (isDirect && !isRouted()) || caller.dialect().reachesTable(caller, rows.table(), rows.catalog());
-            access = !reaches ? Access.NONE : isDirect ? Access.DIRECT : Access.UNCERTAIN;
-            accesses.put(physical, access);
+        Setup known = latest;
+        if (known == null) {
+            return Access.NONE;
         }
+        Access access = Objects.requireNonNullElseGet(accesses.get(physical), () -> findAccess(caller, known));
+        accesses.put(physical, access);
         return access;
+    }
+
+    private Access findAccess(Session caller, Setup known) {
+        FenceRows rows = known.rows();
+        boolean isDirect = known.login().equals(caller.login());
+        boolean reaches = rows != null
+                && caller.dialect().equals(known.dialect())
+                && ((isDirect && !isRouted()) || caller.dialect().reachesTable(caller, rows.table(), rows.catalog()));
+        return !reaches ? Access.NONE : isDirect ? Access.DIRECT : Access.UNCERTAIN;
     }
 
     /** Whether the last call has failed. If so, the database is tried again in the background. */
     boolean isDown() {
-        if (isDown.get()) { recheck.requestAfter(Duration.ofMillis(200)); }
+        if (isDown.get()) {
+            recheck.requestAfter(Duration.ofMillis(200));
+        }
         return isDown.get();
     }
 
     void onFailure(RuntimeException failure) {
-        if (failure instanceof MissingTableException) { forget(); }
+        if (failure instanceof MissingTableException) {
+            forget();
+        }
         if (isDown.compareAndSet(false, true)) {
-            log.warn("A fencing token could not be stored in the table {}. Until that works again, each transaction stores"
-                    + " its token when it begins, and earlier reads are not protected: {}", table.name(), failure.toString());
+            log.warn(
+                    "A fencing token could not be stored in the table {}. Until that works again, each transaction stores"
+                            + " its token when it begins, and earlier reads are not protected: {}",
+                    table.name(),
+                    failure.toString());
         }
         recheck.request();
     }
@@ -249,7 +313,8 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
         try {
             Optional.ofNullable(rows()).ifPresent(rows -> rows.sweep(outside()));
         } catch (RuntimeException failure) {
-            log.warn("Old rows of fenced locks could not be deleted; retrying in about an hour: {}", failure.toString());
+            log.warn(
+                    "Old rows of fenced locks could not be deleted; retrying in about an hour: {}", failure.toString());
         }
     }
 
@@ -257,6 +322,8 @@ Database outside() { return new Database(Objects.requireNonNull(connections), TI
     public void close() {
         sweeper.cancel();
         recheck.cancel();
-        if (connections != null) { connections.close(); }
+        if (connections != null) {
+            connections.close();
+        }
     }
 }

@@ -1,7 +1,5 @@
 package io.coordination.jdbc.internal.fence;
 
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.locks.LockSupport;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
@@ -11,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +27,7 @@ public final class FenceWaits {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
     private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(100);
-private static final Duration WARN_AFTER = Duration.ofSeconds(3);
+    private static final Duration WARN_AFTER = Duration.ofSeconds(3);
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
     private final AtomicLong nextWarningAt = new AtomicLong(System.nanoTime());
@@ -58,15 +58,22 @@ private static final Duration WARN_AFTER = Duration.ofSeconds(3);
     }
 
     /** Repeats an attempt that has just failed. Returns false after the given time, or if the thread is interrupted. */
-boolean poll(Resource resource, Duration maxWait, BooleanSupplier attempt) {
-long start = System.nanoTime();
-return watch(resource, () -> {
-for (long waited = 0; waited < maxWait.toNanos() && !Thread.currentThread().isInterrupted(); waited = System.nanoTime() - start) {
-LockSupport.parkNanos(Math.min(MAX_POLL_INTERVAL.toNanos(), waited / 4));
-if (attempt.getAsBoolean()) { return true; } }
-return false; }); }
+    boolean poll(Resource resource, Duration maxWait, BooleanSupplier attempt) {
+        long start = System.nanoTime();
+        return watch(resource, () -> {
+            for (long waited = 0;
+                    waited < maxWait.toNanos() && !Thread.currentThread().isInterrupted();
+                    waited = System.nanoTime() - start) {
+                LockSupport.parkNanos(Math.min(MAX_POLL_INTERVAL.toNanos(), waited / 4));
+                if (attempt.getAsBoolean()) {
+                    return true;
+                }
+            }
+            return false;
+        });
+    }
 
-/** Returns how many checks have waited long since the start. */
+    /** Returns how many checks have waited long since the start. */
     public long blockedCount() {
         return blockedCount.get();
     }

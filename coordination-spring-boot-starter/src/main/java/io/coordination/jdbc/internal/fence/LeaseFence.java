@@ -1,15 +1,14 @@
 package io.coordination.jdbc.internal.fence;
 
-import java.time.Duration;
-import io.coordination.lock.internal.FenceableLease;
-import java.util.HexFormat;
+import io.coordination.jdbc.internal.fence.FenceRows.Row;
+import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.lock.LeaseState;
+import io.coordination.lock.StaleTokenException;
+import io.coordination.lock.internal.FenceableLease;
+import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.coordination.lock.StaleTokenException;
-import io.coordination.jdbc.internal.schema.TableFormat;
-import io.coordination.jdbc.internal.fence.FenceRows.Row;
-
 
 /** The state of fencing for one grant, which all its transactions share. Thread-safe. */
 final class LeaseFence {
@@ -34,12 +33,17 @@ final class LeaseFence {
 
     LeaseFence(FenceableLease lease, String application) {
         this.lease = lease;
-        this.digest = TableFormat.digest(List.of(application, lease.resource().name(), lease.resource().key()));
+        this.digest = TableFormat.digest(
+                List.of(application, lease.resource().name(), lease.resource().key()));
     }
 
-    long token() { return lease.token().value(); }
+    long token() {
+        return lease.token().value();
+    }
 
-    long advisoryKey() { return HexFormat.fromHexDigitsToLong(digest, 0, 16); }
+    long advisoryKey() {
+        return HexFormat.fromHexDigitsToLong(digest, 0, 16);
+    }
 
     Row raisedRow() {
         Raise known = raise;
@@ -53,9 +57,15 @@ final class LeaseFence {
 
     /** Throws if the lease is known to have ended. */
     void requireCurrent() {
-        if (raisedRow().token() > token()) { throw toStaleException(); }
-        if (lease.state() == LeaseState.LOST) { lease.ensureHeld(); }
+        if (raisedRow().token() > token()) {
+            throw toStaleException();
+        }
+        if (lease.state() == LeaseState.LOST) {
+            lease.ensureHeld();
+        }
     }
 
-    StaleTokenException toStaleException() { return new StaleTokenException(lease.resource(), lease.token()); }
+    StaleTokenException toStaleException() {
+        return new StaleTokenException(lease.resource(), lease.token());
+    }
 }

@@ -1,7 +1,8 @@
 package io.coordination.jdbc.internal.fence;
 
-import org.springframework.dao.ConcurrencyFailureException;
 import io.coordination.lock.Resource;
+import org.springframework.dao.ConcurrencyFailureException;
+
 /** Thrown when a transaction may have read data from before the commit of an earlier holder. */
 public final class StaleSnapshotException extends ConcurrencyFailureException {
 
@@ -11,7 +12,8 @@ public final class StaleSnapshotException extends ConcurrencyFailureException {
     private static final long serialVersionUID = 1L;
 
     StaleSnapshotException(Resource resource) {
-        super("Another holder of the lock " + resource + " has committed since this transaction took its snapshot, so it"
+        super("Another holder of the lock " + resource
+                + " has committed since this transaction took its snapshot, so it"
                 + " would work with old data. Repeat the transaction. " + ADVICE);
     }
 }

@@ -1,26 +1,24 @@
 package io.coordination.jdbc.internal.fence;
 
+import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Statements;
+import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
+import io.coordination.jdbc.internal.dialect.MySqlDialect;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
+import io.coordination.jdbc.internal.fence.FenceRows.Row;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import java.sql.Connection;
+import java.sql.Savepoint;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import io.coordination.jdbc.internal.connection.CallersTransaction;
-import java.sql.Connection;
-import org.springframework.dao.DataAccessException;
-import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
-import java.util.function.Function;
-import java.util.List;
-import io.coordination.jdbc.internal.dialect.MySqlDialect;
-import java.util.Objects;
 import org.springframework.core.PriorityOrdered;
-import java.sql.Savepoint;
-import io.coordination.jdbc.internal.sql.Sql;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.connection.Statements;
-import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionSynchronization;
-import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.fence.FenceRows.Row;
-import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
-
 
 /** The second step of fencing: a commit requires its tokens to be the highest, and later holders wait until it is done. */
 record TokenCheck(FenceDatabase database, ThreadTransaction transaction, List<LeaseFence> fences) {
@@ -31,13 +29,15 @@ record TokenCheck(FenceDatabase database, ThreadTransaction transaction, List<Le
         boolean isRaised = database.raiser.unraised(fences).isEmpty();
         boolean isDirect = isRaised && access == Access.DIRECT;
         // A router may have chosen a read-only pool
-if (rows != null && isDirect && !isStrict && !database.isRouted()) {
+        if (rows != null && isDirect && !isStrict && !database.isRouted()) {
             checkWithCommit(jdbc, rows);
             return;
         }
         // H2 would roll back the whole transaction
         boolean mayTry = !isStrict || jdbc.dialect().abortsAfterFailure();
-        if (rows != null && isDirect && mayTry && tryInSavepoint(jdbc, () -> check(jdbc, rows))) { return; }
+        if (rows != null && isDirect && mayTry && tryInSavepoint(jdbc, () -> check(jdbc, rows))) {
+            return;
+        }
         takeAdvisoryLocks(jdbc);
         if (rows == null) {
             database.raiser.unlessDown(() -> database.raiser.refresh(fences));
@@ -50,17 +50,19 @@ if (rows != null && isDirect && !isStrict && !database.isRouted()) {
     }
 
     private void checkWithCommit(Session jdbc, FenceRows rows) {
-        Function<List<Sql>, Sql> join = jdbc.dialect().joinWithCommit(jdbc);
-        Sql check = jdbc.dialect().failUnlessChanged(rows.checkSql(fences), fences.size());
-        boolean isScheduled = join != null && check != null && CallersTransaction.commitWith(
-                transaction, jdbc.connection(), join.apply(jdbc.dialect().usingIndexes(check)), this::refuse);
-        if (!isScheduled && !check(jdbc, rows)) { throw refuse(); }
+        CallersTransaction.changeLast(transaction, jdbc, rows.checkSql(fences), fences.size(), this::refuse, () -> {
+            if (!Database.callOnCallers(jdbc.connection(), last -> check(last, rows))) {
+                throw refuse();
+            }
+        });
     }
 
     private boolean check(Session jdbc, FenceRows rows) {
         jdbc.dialect().limitLockWait(jdbc);
         Statements statements = new Statements(jdbc);
-        List<AtomicInteger> counts = jdbc.dialect().usingIndexes(rows.checkSql(fences)).stream().map(statements::count).toList();
+        List<AtomicInteger> counts = jdbc.dialect().usingIndexes(rows.checkSql(fences)).stream()
+                .map(statements::count)
+                .toList();
         statements.send();
         return counts.stream().mapToInt(AtomicInteger::get).sum() == fences.size();
     }
@@ -75,12 +77,20 @@ if (rows != null && isDirect && !isStrict && !database.isRouted()) {
     private static boolean tryInSavepoint(Session jdbc, BooleanSupplier change) {
         Savepoint savepoint = jdbc.dialect().abortsAfterFailure() ? jdbc.ask(Connection::setSavepoint) : null;
         try {
-            if (change.getAsBoolean()) { return true; }
+            if (change.getAsBoolean()) {
+                return true;
+            }
         } catch (DataAccessException failure) {
             boolean isNewerRow = savepoint != null && SqlErrors.isSnapshotConflict(failure);
-            if (!isNewerRow && !SqlErrors.isReadOnly(failure) && !SqlErrors.isTableUnusable(failure)) { throw failure; }
+            if (!isNewerRow && !SqlErrors.isReadOnly(failure) && !SqlErrors.isTableUnusable(failure)) {
+                throw failure;
+            }
         }
-        return savepoint != null && jdbc.ask(connection -> { connection.rollback(savepoint); return false; });
+        return savepoint != null
+                && jdbc.ask(connection -> {
+                    connection.rollback(savepoint);
+                    return false;
+                });
     }
 
     private void takeAdvisoryLocks(Session jdbc) {
@@ -94,22 +104,30 @@ if (rows != null && isDirect && !isStrict && !database.isRouted()) {
 
     /** Later holders are excluded by the advisory locks. Those with a snapshot must still learn of this commit. */
     private void checkOutside(FenceRows rows) {
-        if (!database.raiser.refresh(fences)) { throw refuse(); }
-fences.forEach(LeaseFence::requireCurrent);
-Runnable recordCommit = () -> database.raiser.unlessDown(() -> database.outside().run(jdbc -> rows.recordCommit(jdbc, fences)));
-// Also beforehand, in case this instance stops after the commit
-recordCommit.run();
-transaction.register(new AfterEnd(recordCommit));
+        if (!database.raiser.refresh(fences)) {
+            throw refuse();
+        }
+        fences.forEach(LeaseFence::requireCurrent);
+        Runnable recordCommit =
+                () -> database.raiser.unlessDown(() -> database.outside().run(jdbc -> rows.recordCommit(jdbc, fences)));
+        // Also beforehand, in case this instance stops after the commit
+        recordCommit.run();
+        transaction.register(new AfterEnd(recordCommit));
     }
 
     private boolean store(Session jdbc, FenceRows rows, boolean isStrict) {
         for (LeaseFence fence : fences) {
-            if (fence.lease.isPermit() || (isStrict && fence.hasCommitted)) { continue; }
-            Row seen = Objects.requireNonNullElseGet(fence.firstSeen, () -> rows.read(jdbc, List.of(fence)).apply(fence));
+            if (fence.lease.isPermit() || (isStrict && fence.hasCommitted)) {
+                continue;
+            }
+            Row seen = Objects.requireNonNullElseGet(
+                    fence.firstSeen, () -> rows.read(jdbc, List.of(fence)).apply(fence));
             long stored = rows.storeIfUnchanged(jdbc, fence, seen);
             if (stored != fence.token()) {
                 fence.firstSeen = null;
-                throw stored > fence.token() ? fence.toStaleException() : new StaleSnapshotException(fence.lease.resource());
+                throw stored > fence.token()
+                        ? fence.toStaleException()
+                        : new StaleSnapshotException(fence.lease.resource());
             }
         }
         return true;
@@ -118,10 +136,21 @@ transaction.register(new AfterEnd(recordCommit));
     /** Runs early, because a later callback may release the lease, or begin another transaction under it. */
     private record AfterEnd(Runnable action) implements TransactionSynchronization, PriorityOrdered {
 
-        @Override public int getOrder() { return HIGHEST_PRECEDENCE + 1; }
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE + 1;
+        }
 
-        @Override public void afterCommit() { action.run(); }
+        @Override
+        public void afterCommit() {
+            action.run();
+        }
 
-        @Override public void afterCompletion(int status) { if (status != STATUS_COMMITTED) { action.run(); } }
+        @Override
+        public void afterCompletion(int status) {
+            if (status != STATUS_COMMITTED) {
+                action.run();
+            }
+        }
     }
 }

@@ -1,29 +1,28 @@
 package io.coordination.jdbc.internal.fence;
 
-import java.util.Collections;
-import java.sql.Connection;
-import org.springframework.dao.DataAccessException;
 import io.coordination.jdbc.internal.connection.Database;
-import java.time.Duration;
-import java.util.concurrent.Executor;
+import io.coordination.jdbc.internal.connection.RequestBatcher;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
+import io.coordination.jdbc.internal.fence.FenceRows.Row;
+import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.internal.FenceableLease;
-import java.util.function.Function;
+import io.coordination.runtime.Workers;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import io.coordination.lock.LockNotAcquiredException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import io.coordination.jdbc.internal.connection.RequestBatcher;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import java.util.TreeMap;
-import io.coordination.runtime.Workers;
-import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.fence.FenceRows.Row;
-import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
-
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.QueryTimeoutException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * The first step of fencing. After it, an earlier holder has either committed, or can no longer commit. It must precede
@@ -50,11 +49,15 @@ public final class TokenRaiser {
     }
 
     List<LeaseFence> fencesOf(List<FenceableLease> leases) {
-        return leases.stream().map(lease -> lease.fenceState(() -> new LeaseFence(lease, database.table.application()))).toList();
+        return leases.stream()
+                .map(lease -> lease.fenceState(() -> new LeaseFence(lease, database.table.application())))
+                .toList();
     }
 
     /** For a thread without a transaction. */
-    public void beforeWork(List<FenceableLease> leases) { tryRaise(fencesOf(leases)); }
+    public void beforeWork(List<FenceableLease> leases) {
+        tryRaise(fencesOf(leases));
+    }
 
     /** For a read outside a transaction whose connection is known, which lets the fallback protect it too. */
     public void beforeRead(Connection connection, List<FenceableLease> leases) {
@@ -63,12 +66,17 @@ public final class TokenRaiser {
 
     /** Raises the tokens unless the database fails, because the work under a lock may not need that database. */
     void tryRaise(List<LeaseFence> fences) {
-        unlessDown(() -> { database.lookUp(); raise(fences); });
+        unlessDown(() -> {
+            database.lookUp();
+            raise(fences);
+        });
     }
 
     void unlessDown(Runnable statements) {
         try {
-            if (!database.isDown()) { statements.run(); }
+            if (!database.isDown()) {
+                statements.run();
+            }
         } catch (LockNotAcquiredException blocked) {
             throw blocked;
         } catch (RuntimeException failure) {
@@ -78,9 +86,13 @@ public final class TokenRaiser {
 
     /** Completes this step for reads on the connection. Returns false if its database cannot be fenced. */
     boolean prepare(Session jdbc, Access access, List<LeaseFence> fences) {
-        if (access != Access.NONE && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) { raise(fences); }
+        if (access != Access.NONE && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            raise(fences);
+        }
         List<LeaseFence> unraised = unraised(fences);
-        if (access == Access.DIRECT && unraised.isEmpty()) { return true; }
+        if (access == Access.DIRECT && unraised.isEmpty()) {
+            return true;
+        }
         AdvisoryLocks.awaitCommits(jdbc, fences, database.waits);
         FenceRows rows = database.rows();
         if (access != Access.NONE && rows != null && unraised.stream().anyMatch(fence -> fence.firstSeen == null)) {
@@ -91,7 +103,9 @@ public final class TokenRaiser {
     }
 
     List<LeaseFence> unraised(List<LeaseFence> fences) {
-        return fences.stream().filter(fence -> !fence.isRaisedIn(database.rows())).toList();
+        return fences.stream()
+                .filter(fence -> !fence.isRaisedIn(database.rows()))
+                .toList();
     }
 
     private void raise(List<LeaseFence> fences) {
@@ -111,23 +125,32 @@ public final class TokenRaiser {
 
     /** Returns false if a row is locked. */
     private boolean attempt(RequestBatcher<List<LeaseFence>, Boolean> batcher, List<LeaseFence> fences) {
-        if (fences.isEmpty() || database.raisableRows() == null) { return true; }
+        if (fences.isEmpty() || database.raisableRows() == null) {
+            return true;
+        }
         try {
             return Optional.ofNullable(batcher.trySend(fences, FenceDatabase.TIMEOUT.multipliedBy(2)))
                     .orElseThrow(() -> new QueryTimeoutException("The database has not stored the fencing token of "
                             + fences.get(0).lease.resource() + " in time. Repeat the call."));
         } catch (DataAccessException failure) {
-            if (SqlErrors.isLockConflict(failure)) { return false; }
+            if (SqlErrors.isLockConflict(failure)) {
+                return false;
+            }
             throw failure;
         }
     }
 
     private Function<List<LeaseFence>, Boolean> raiseBatch(List<List<LeaseFence>> requests) {
         FenceRows rows = database.rows();
-        if (rows == null) { return request -> false; }
+        if (rows == null) {
+            return request -> false;
+        }
         // One row for each resource, in the same order on all instances
         Map<String, LeaseFence> latest = new TreeMap<>();
-        requests.stream().flatMap(List::stream).forEach(fence -> latest.merge(fence.digest, fence, (one, other) -> one.token() > other.token() ? one : other));
+        requests.stream()
+                .flatMap(List::stream)
+                .forEach(fence ->
+                        latest.merge(fence.digest, fence, (one, other) -> one.token() > other.token() ? one : other));
         Map<String, Row> stored = new HashMap<>();
         for (List<LeaseFence> part : FenceRows.split(List.copyOf(latest.values()))) {
             stored.putAll(database.outside().call(jdbc -> rows.raise(jdbc, part)));

@@ -1,38 +1,37 @@
 package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.internal.connection.CallersTransaction;
-import java.util.Comparator;
-import java.sql.Connection;
-import javax.sql.DataSource;
 import io.coordination.jdbc.internal.connection.Database;
-import io.coordination.lock.internal.FenceableLease;
+import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.MySqlDialect;
+import io.coordination.jdbc.internal.dialect.PostgresDialect;
+import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
+import io.coordination.jdbc.internal.fence.FenceRows.Row;
+import io.coordination.jdbc.internal.transaction.IsolationLevels;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.lock.FencingToken;
-import java.util.function.Function;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.Resource;
+import io.coordination.lock.internal.FenceableLease;
+import java.sql.Connection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import io.coordination.jdbc.internal.transaction.IsolationLevels;
-import io.coordination.jdbc.internal.connection.KnownDataSources;
-import io.coordination.lock.Lease;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.coordination.jdbc.internal.dialect.MySqlDialect;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import io.coordination.jdbc.internal.dialect.PostgresDialect;
-import io.coordination.lock.Resource;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import io.coordination.jdbc.internal.transaction.ThreadTransaction;
-import io.coordination.jdbc.internal.transaction.TransactionConnection;
-import org.springframework.jdbc.UncategorizedSQLException;
-import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.fence.FenceRows.Row;
-import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
-
-
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.TransientDataAccessResourceException;
+import org.springframework.jdbc.UncategorizedSQLException;
 
 /** The leases by which one transaction is fenced. It holds nothing in the database until it commits. */
 public final class TransactionFence {
@@ -70,7 +69,8 @@ public final class TransactionFence {
     private String preparedUrl = "";
     private boolean isCheckScheduled;
 
-    private TransactionFence(FenceDatabase database, ThreadTransaction transaction, DataSource dataSource, Problems problems) {
+    private TransactionFence(
+            FenceDatabase database, ThreadTransaction transaction, DataSource dataSource, Problems problems) {
         this.database = database;
         this.transaction = transaction;
         this.connection = Objects.requireNonNull(transaction.connection());
@@ -79,16 +79,21 @@ public final class TransactionFence {
     }
 
     /** Returns null if the transaction exposes no JDBC connection. */
-    public static @Nullable TransactionFence of(FenceDatabase database, ThreadTransaction transaction, Problems problems) {
+    public static @Nullable TransactionFence of(
+            FenceDatabase database, ThreadTransaction transaction, Problems problems) {
         TransactionConnection connection = transaction.connection();
         DataSource source = connection == null ? null : connection.dataSource();
-        return source == null ? null : transaction.attribute(database, unused -> new TransactionFence(database, transaction, source, problems));
+        return source == null
+                ? null
+                : transaction.attribute(
+                        database, unused -> new TransactionFence(database, transaction, source, problems));
     }
 
     /** Whether the thread's transaction is fenced by this token, and may have taken its snapshot before. */
     public static boolean isNewerThanSnapshot(Resource resource, FencingToken token) {
         ThreadTransaction transaction = ThreadTransaction.open();
-        return transaction != null && token.equals(Notes.of(transaction).newerThanSnapshot().get(resource));
+        return transaction != null
+                && token.equals(Notes.of(transaction).newerThanSnapshot().get(resource));
     }
 
     /** Notes that the guard has locked the row. That keeps other holders out, and an inner check would wait forever. */
@@ -99,16 +104,32 @@ public final class TransactionFence {
     /** Adds the leases under which the transaction has just begun. */
     public void beginUnder(List<FenceableLease> leases) {
         List<LeaseFence> added = database.raiser.fencesOf(leases);
-        if (prepare(added)) { add(added); }
+        if (prepare(added)) {
+            add(added);
+            watch();
+        }
+    }
+
+    /** Makes the commit fail if the database rolls back on its own. That would have to take a lazy connection. */
+    public void watch() {
+        if (!connection.isUnused()) {
+            transaction.watch();
+        }
     }
 
     /** Adds leases that were acquired or entered while the transaction was running. Returns those that are new. */
     public List<FenceableLease> join(List<FenceableLease> leases) {
-        List<LeaseFence> added = database.raiser.fencesOf(leases).stream().filter(fence -> !fences.containsKey(fence)).toList();
-        boolean hasSnapshot = !added.isEmpty() && !connection.isUnused() && call(this::mayHaveSnapshot);
-        if (added.isEmpty() || !prepare(added)) { return List.of(); }
-        if (hasSnapshot && !transaction.isReadOnly()) {
-            requireCurrentSnapshot(added.stream().filter(fence -> !fence.lease.isPermit()).toList());
+        List<LeaseFence> added = database.raiser.fencesOf(leases).stream()
+                .filter(fence -> !fences.containsKey(fence))
+                .toList();
+        boolean hasSnapshot =
+                !added.isEmpty() && !transaction.isReadOnly() && !connection.isUnused() && call(this::mayHaveSnapshot);
+        if (added.isEmpty() || !prepare(added)) {
+            return List.of();
+        }
+        if (hasSnapshot) {
+            requireCurrentSnapshot(
+                    added.stream().filter(fence -> !fence.lease.isPermit()).toList());
         }
         add(added);
         return added.stream().map(fence -> fence.lease).toList();
@@ -117,16 +138,24 @@ public final class TransactionFence {
     /** Under {@code SERIALIZABLE}, MariaDB and MySQL have no snapshot. H2 has one for each table. */
     private boolean mayHaveSnapshot(Session jdbc) {
         int level = jdbc.ask(open -> IsolationLevels.ofExistingSnapshot(dataSource, open));
-        return jdbc.dialect() instanceof PostgresDialect ? level != Connection.TRANSACTION_NONE
+        return jdbc.dialect() instanceof PostgresDialect
+                ? level != Connection.TRANSACTION_NONE
                 : jdbc.dialect() instanceof MySqlDialect && level == Connection.TRANSACTION_REPEATABLE_READ;
     }
 
     /** Runs the first step of fencing. Returns false if the transaction cannot be fenced. */
     private boolean prepare(List<LeaseFence> added) {
-        if (database.isKnown() || connection.isUnused() || transaction.isReadOnly()) { database.raiser.tryRaise(added); }
-        if (transaction.isReadOnly() && !database.isKnown()) { return false; }
-        boolean isSupported = connection.isUnused() ? prepareLazy(added) : connection.callUnnoticed(jdbc -> prepare(jdbc, added));
-        if (!isSupported && !transaction.isReadOnly()) { problems.onUnsupported(added.get(0).lease); }
+        if (database.isKnown() || connection.isUnused() || transaction.isReadOnly()) {
+            database.raiser.tryRaise(added);
+        }
+        if (transaction.isReadOnly() && !database.isKnown()) {
+            return false;
+        }
+        boolean isSupported =
+                connection.isUnused() ? prepareLazy(added) : connection.callUnnoticed(jdbc -> prepare(jdbc, added));
+        if (!isSupported && !transaction.isReadOnly()) {
+            problems.onUnsupported(added.get(0).lease);
+        }
         return isSupported;
     }
 
@@ -138,11 +167,15 @@ public final class TransactionFence {
     /** Borrows another connection for a moment, because the application may still choose its tenant. */
     private boolean prepareLazy(List<LeaseFence> added) {
         try {
-            return (database.isSelectedBy(dataSource) && database.raiser.unraised(added).isEmpty())
-                    || new CallersTransaction(dataSource, Database.Explainer.NONE).runOutside(jdbc -> prepare(jdbc, added));
+            return (database.isSelectedBy(dataSource)
+                            && database.raiser.unraised(added).isEmpty())
+                    || new CallersTransaction(dataSource, Database.Explainer.NONE)
+                            .runOutside(jdbc -> prepare(jdbc, added));
         } catch (RuntimeException failure) {
             // A router may refuse a thread that has no tenant yet
-            if (preparedUrl.isEmpty() && KnownDataSources.isRouted(dataSource)) { return true; }
+            if (preparedUrl.isEmpty() && KnownDataSources.isRouted(dataSource)) {
+                return true;
+            }
             throw failure;
         }
     }
@@ -154,7 +187,13 @@ public final class TransactionFence {
     }
 
     private void add(List<LeaseFence> added) {
-        if (!transaction.isReadOnly()) { added.forEach(LeaseFence::requireCurrent); }
+        if (!transaction.isReadOnly()) {
+            // The row of a lost lease tells whether it already has a successor
+            database.raiser.unlessDown(() -> database.raiser.refresh(added.stream()
+                    .filter(fence -> fence.lease.state() == LeaseState.LOST)
+                    .toList()));
+            added.forEach(LeaseFence::requireCurrent);
+        }
         added.forEach(fence -> fences.put(fence, UNKNOWN_WRITES));
         if (!isCheckScheduled && !transaction.isReadOnly()) {
             isCheckScheduled = true;
@@ -167,16 +206,19 @@ public final class TransactionFence {
         if (rows == null || call(this::access) == Access.NONE) {
             // The lease of a leader is usually much older than the transaction
             if (added.stream().anyMatch(fence -> fence.lease.isAcquiredByCallingThread())) {
-                throw new IllegalStateException("The lock " + added.get(0).lease.resource().name() + " must be acquired before this"
-                        + " REPEATABLE READ transaction reads. It does not reach the fence table, which would show"
-                        + " whether another holder has committed since. " + StaleSnapshotException.ADVICE);
+                throw new IllegalStateException(
+                        "The lock " + added.get(0).lease.resource().name() + " must be acquired before this"
+                                + " REPEATABLE READ transaction reads. It does not reach the fence table, which would show"
+                                + " whether another holder has committed since. " + StaleSnapshotException.ADVICE);
             }
             return;
         }
         Map<LeaseFence, Row> recentlyUsed = new LinkedHashMap<>();
         for (LeaseFence fence : added) {
             Row row = fence.raisedRow();
-            if (row.token() == fence.token() && row.mayHaveCommitWithin(connection.age()) && !Objects.equals(ownCommits.get(fence.lease.resource()), row.usedAt())) {
+            if (row.token() == fence.token()
+                    && row.mayHaveCommitWithin(connection.age())
+                    && !Objects.equals(ownCommits.get(fence.lease.resource()), row.usedAt())) {
                 recentlyUsed.put(fence, row);
             }
         }
@@ -188,20 +230,24 @@ public final class TransactionFence {
                 transaction.beforeCommit(() -> compare(rows, recentlyUsed));
             }
         }
-        added.forEach(fence -> Notes.of(transaction).newerThanSnapshot().put(fence.lease.resource(), fence.lease.token()));
+        added.forEach(
+                fence -> Notes.of(transaction).newerThanSnapshot().put(fence.lease.resource(), fence.lease.token()));
     }
 
     private void compare(FenceRows rows, Map<LeaseFence, Row> raised) {
         Function<LeaseFence, Row> snapshot = call(jdbc -> rows.read(jdbc, List.copyOf(raised.keySet())));
         raised.forEach((fence, row) -> {
             Row seen = snapshot.apply(fence);
-            if (seen.token() != fence.token() && seen.usedAt() != row.usedAt()) { throw new StaleSnapshotException(fence.lease.resource()); }
+            if (seen.token() != fence.token() && seen.usedAt() != row.usedAt()) {
+                throw new StaleSnapshotException(fence.lease.resource());
+            }
         });
     }
 
     /** Prepares for the release of new leases before the commit. */
     public void expectRelease(List<FenceableLease> leases) {
-        if (!transaction.isReadOnly() && leases.stream().anyMatch(lease -> lease.isAcquiredByCallingThread() && !lease.isPermit())) {
+        if (!transaction.isReadOnly()
+                && leases.stream().anyMatch(lease -> lease.isAcquiredByCallingThread() && !lease.isPermit())) {
             String writes = connection.describeWrites().orElse(UNKNOWN_WRITES);
             database.raiser.fencesOf(leases).forEach(fence -> fences.put(fence, writes));
         }
@@ -211,10 +257,18 @@ public final class TransactionFence {
     public boolean tryRemove(FenceableLease lease) {
         LeaseFence fence = database.raiser.fencesOf(List.of(lease)).get(0);
         String before = fences.get(fence);
-        if (before != null && !transaction.isReadOnly() && !lease.isPermit() && !connection.describeWrites().equals(Optional.of(before))) { return false; }
+        if (before != null
+                && !transaction.isReadOnly()
+                && !lease.isPermit()
+                && !connection.describeWrites().equals(Optional.of(before))) {
+            watch();
+            return false;
+        }
         if (fences.remove(fence) != null && fence.hasCommitted) {
             database.raiser.unlessDown(() -> database.raiser.refresh(List.of(fence)));
-            if (fence.raisedRow().token() == fence.token()) { ownCommits.put(lease.resource(), fence.raisedRow().usedAt()); }
+            if (fence.raisedRow().token() == fence.token()) {
+                ownCommits.put(lease.resource(), fence.raisedRow().usedAt());
+            }
         }
         return true;
     }
@@ -223,17 +277,29 @@ public final class TransactionFence {
         isCheckScheduled = false;
         // Another thread has taken over such a lease, and has closed it
         fences.keySet().removeIf(fence -> fence.lease.isReleased() && fence.lease.isAcquiredByCallingThread());
-        List<LeaseFence> checked = fences.keySet().stream().filter(fence -> !isGuardedByOuter(fence)).sorted(Comparator.comparing(fence -> fence.digest)).toList();
-        database.raiser.tryRaise(checked.stream().filter(fence -> fence.raise != null).toList());
+        List<LeaseFence> checked = fences.keySet().stream()
+                .filter(fence -> !isGuardedByOuter(fence))
+                .sorted(Comparator.comparing(fence -> fence.digest))
+                .toList();
+        database.raiser.tryRaise(
+                checked.stream().filter(fence -> fence.raise != null).toList());
         fences.keySet().forEach(LeaseFence::requireCurrent);
-        if (checked.isEmpty() || connection.isUnused()) { return; }
+        if (checked.isEmpty() || connection.isUnused()) {
+            return;
+        }
         connection.requireNotAborted();
         call(jdbc -> {
             Access access = access(jdbc);
-            if (access == Access.NONE && !jdbc.url().equals(preparedUrl)) { problems.onLateRouting(checked.get(0).lease); }
-            int lowestStrictLevel = jdbc.dialect() instanceof PostgresDialect ? Connection.TRANSACTION_REPEATABLE_READ : Connection.TRANSACTION_REPEATABLE_READ + 1;
-            boolean isStrict = !(jdbc.dialect() instanceof MySqlDialect) && jdbc.ask(open -> IsolationLevels.of(dataSource, open)) >= lowestStrictLevel;
-            FenceRows.split(checked).forEach(part -> new TokenCheck(database, transaction, part).run(jdbc, access, isStrict));
+            if (access == Access.NONE && !jdbc.url().equals(preparedUrl)) {
+                problems.onLateRouting(checked.get(0).lease);
+            }
+            int lowestStrictLevel = jdbc.dialect() instanceof PostgresDialect
+                    ? Connection.TRANSACTION_REPEATABLE_READ
+                    : Connection.TRANSACTION_REPEATABLE_READ + 1;
+            boolean isStrict = !(jdbc.dialect() instanceof MySqlDialect)
+                    && jdbc.ask(open -> IsolationLevels.of(dataSource, open)) >= lowestStrictLevel;
+            FenceRows.split(checked)
+                    .forEach(part -> new TokenCheck(database, transaction, part).run(jdbc, access, isStrict));
             return access;
         });
         checked.forEach(fence -> fence.hasCommitted = true);
@@ -244,5 +310,7 @@ public final class TransactionFence {
                 .anyMatch(outer -> outer.isOpen() && Notes.of(outer).guarded().contains(fence.lease.resource()));
     }
 
-    private <T> T call(Function<Session, T> statements) { return Database.callOnCallers(connection.get(), statements); }
+    private <T> T call(Function<Session, T> statements) {
+        return Database.callOnCallers(connection.get(), statements);
+    }
 }

@@ -12,8 +12,6 @@ import org.springframework.jdbc.core.JdbcOperations;
  */
 public record HighWaterMarkUpdate(String table, List<String> columns, List<Object> values, String operator) {
 
-    
-
     public String id() {
         return (String) values.get(0);
     }
@@ -27,11 +25,14 @@ public record HighWaterMarkUpdate(String table, List<String> columns, List<Objec
     }
 
     public String insertSql(String alias) {
-return "insert into " + table + alias + " (" + String.join(", ", columns) + ") values (" + "?, ".repeat(values.size() - 1) + "?)"; }
+        return "insert into " + table + alias + " (" + String.join(", ", columns) + ") values ("
+                + "?, ".repeat(values.size() - 1) + "?)";
+    }
 
-public boolean update(JdbcOperations jdbc) {
-String sql = "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + operator + " ?";
-return jdbc.update(sql, number(), id(), number()) == 1;
+    public boolean update(JdbcOperations jdbc) {
+        String sql =
+                "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + operator + " ?";
+        return jdbc.update(sql, number(), id(), number()) == 1;
     }
 
     /** Returns the stored number, or an empty list if the row does not exist. */

@@ -53,11 +53,15 @@ public final class HibernateTransaction implements TransactionObserver {
         return session.isTransactionInProgress();
     }
 
-    boolean isConnected() { return session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected(); }
+    boolean isConnected() {
+        return session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected();
+    }
 
-boolean mayHaveChanges() { return isBusy(session) || session.isDirty(); }
+    boolean mayHaveChanges() {
+        return isBusy(session) || session.isDirty();
+    }
 
-/** Returns false if the application flushes by hand, or if an entity listener is running. */
+    /** Returns false if the application flushes by hand, or if an entity listener is running. */
     boolean mayFlush() {
         return session.getHibernateFlushMode() != FlushMode.MANUAL && !isBusy(session);
     }

@@ -30,6 +30,7 @@ final class RollbackWatch {
     private boolean requiresLiveConnection;
     private boolean hasLostSavepoint;
     private boolean hasReplacedMarker;
+    private boolean isChecked;
     private int openSavepoints;
     private @Nullable Marker marker;
     private @Nullable LastStatement lastStatement;
@@ -100,6 +101,7 @@ final class RollbackWatch {
     }
 
     TransactionState check() {
+        isChecked = true;
         if (!isWatching || connection == null) {
             return TransactionState.INTACT;
         }
@@ -118,8 +120,11 @@ final class RollbackWatch {
 
     /** Returns false if the marker cannot be checked together with the commit, or another statement has that place. */
     boolean addToCommit(LastStatement statement) {
-        boolean isPossible =
-                lastStatement == null && marker != null && marker.commitIfIntact() != null && !isInSavepoint();
+        boolean isPossible = !isChecked
+                && lastStatement == null
+                && marker != null
+                && marker.commitIfIntact() != null
+                && !isInSavepoint();
         lastStatement = isPossible ? statement : lastStatement;
         return isPossible;
     }
@@ -134,6 +139,7 @@ final class RollbackWatch {
         return commit == null
                 ? null
                 : () -> {
+                    isChecked = true;
                     LastStatement last = lastStatement;
                     try {
                         TransactionState state = commit.apply(last == null ? List.of() : List.of(last.sql()));

@@ -93,7 +93,9 @@ public final class ThreadTransaction {
     private ThreadTransaction(@Nullable DefaultTransactionStatus status) {
         this.status = status;
         this.hibernate = HAS_HIBERNATE && status != null ? HibernateTransaction.find(this::isSessionOfOuter) : null;
-this.connection = !HAS_JDBC ? null : status == null ? TransactionConnection.find() : TransactionConnection.of(status, hibernate);
+        this.connection = !HAS_JDBC
+                ? null
+                : status == null ? TransactionConnection.find() : TransactionConnection.of(status, hibernate);
         this.rollbackWatch = new RollbackWatch(isReadOnly ? null : connection, status != null);
     }
 
@@ -323,7 +325,7 @@ this.connection = !HAS_JDBC ? null : status == null ? TransactionConnection.find
 
     /** Like {@link #commitWith}, on a database on which the commit is sent with the check for a rollback. */
     public boolean commitWithCheck(LastStatement statement) {
-        return phase == Phase.RUNNING && rollbackWatch.addToCommit(statement);
+        return rollbackWatch.addToCommit(statement);
     }
 
     /**

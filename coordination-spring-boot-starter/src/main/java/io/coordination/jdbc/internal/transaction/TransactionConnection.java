@@ -1,20 +1,20 @@
 package io.coordination.jdbc.internal.transaction;
 
-import io.coordination.jdbc.internal.connection.Database;
-import java.time.Duration;
-import java.util.Optional;
 import io.coordination.TransactionAbortedException;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.TransactionState;
 import io.coordination.jdbc.internal.sql.Sql;
 import java.sql.Connection;
-import io.coordination.jdbc.internal.connection.Session;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -43,15 +43,17 @@ public final class TransactionConnection {
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     private final ConnectionHolder holder;
-private final @Nullable HibernateTransaction hibernate;
-private final long createdAt = System.nanoTime();
+    private final @Nullable HibernateTransaction hibernate;
+    private final long createdAt = System.nanoTime();
     private @Nullable RollbackBehavior behavior;
 
-    private TransactionConnection(ConnectionHolder holder, @Nullable HibernateTransaction hibernate) { this.hibernate = hibernate;
+    private TransactionConnection(ConnectionHolder holder, @Nullable HibernateTransaction hibernate) {
+        this.hibernate = hibernate;
         this.holder = holder;
     }
 
-    static @Nullable TransactionConnection of(DefaultTransactionStatus status, @Nullable HibernateTransaction hibernate) {
+    static @Nullable TransactionConnection of(
+            DefaultTransactionStatus status, @Nullable HibernateTransaction hibernate) {
         return status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc && jdbc.hasConnectionHolder()
                 ? new TransactionConnection(jdbc.getConnectionHolder(), hibernate)
                 : null;
@@ -111,32 +113,61 @@ private final long createdAt = System.nanoTime();
     }
 
     /** Whether the transaction has not taken a connection from the pool yet. */
-public boolean isUnused() { return (hibernate != null && !hibernate.isConnected()) || isUnusedLazyProxy(get()); }
+    public boolean isUnused() {
+        return (hibernate != null && !hibernate.isConnected()) || isUnusedLazyProxy(get());
+    }
 
-public Duration age() { return Duration.ofNanos(System.nanoTime() - createdAt); }
+    public Duration age() {
+        return Duration.ofNanos(System.nanoTime() - createdAt);
+    }
 
-/** Runs reads. On PostgreSQL, a transaction that had run no statement is left without a snapshot. */
-public <T> T callUnnoticed(Function<Session, T> reads) {
-boolean wasEmpty = isEmptyOnPostgres();
-T result = Database.callOnCallers(get(), reads);
-return !wasEmpty || isEmptyOnPostgres() ? result : ask(connection -> { connection.rollback(); return result; }); }
+    /** Runs reads. On PostgreSQL, a transaction that had run no statement is left without a snapshot. */
+    public <T> T callUnnoticed(Function<Session, T> reads) {
+        boolean wasEmpty = isEmptyOnPostgres();
+        T result = Database.callOnCallers(get(), reads);
+        return !wasEmpty || isEmptyOnPostgres()
+                ? result
+                : ask(connection -> {
+                    connection.rollback();
+                    return result;
+                });
+    }
 
-private boolean isEmptyOnPostgres() { return behavior() == RollbackBehavior.POSTGRESQL && !ask(DriverTransactionStatus::mayHaveRunStatements); }
+    private boolean isEmptyOnPostgres() {
+        return behavior() == RollbackBehavior.POSTGRESQL && !ask(DriverTransactionStatus::mayHaveRunStatements);
+    }
 
-/** Returns a text that changes whenever the transaction writes. Empty if that is unknown, or JPA has pending changes. */
-public Optional<String> describeWrites() {
-try {
-if (hibernate != null && hibernate.mayHaveChanges()) { return Optional.empty(); }
-return Optional.of(isUnused() || isEmptyOnPostgres() ? "" : Database.callOnCallers(get(), jdbc -> String.join(" ",
- jdbc.query(jdbc.dialect().writeCountersQuery(), (row, index) -> row.getString(row.getMetaData().getColumnCount())))));
-} catch (RuntimeException failure) {
-log.debug("Could not find out whether a transaction has written", failure);
-return Optional.empty(); } }
+    /** Returns a text that changes whenever the transaction writes. Empty if that is unknown, or JPA has pending changes. */
+    public Optional<String> describeWrites() {
+        try {
+            if (hibernate != null && hibernate.mayHaveChanges()) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    isUnused() || isEmptyOnPostgres()
+                            ? ""
+                            : Database.callOnCallers(
+                                    get(),
+                                    jdbc -> String.join(
+                                            " ",
+                                            jdbc.query(
+                                                    jdbc.dialect().writeCountersQuery(),
+                                                    (row, index) -> row.getString(
+                                                            row.getMetaData().getColumnCount())))));
+        } catch (RuntimeException failure) {
+            log.debug("Could not find out whether a transaction has written", failure);
+            return Optional.empty();
+        }
+    }
 
-// ---- rollbacks by the database
+    // ---- rollbacks by the database
 
-public void requireNotAborted() {
-if (isAborted(false)) { throw new TransactionAbortedException(Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "")); } }
+    public void requireNotAborted() {
+        if (isAborted(false)) {
+            throw new TransactionAbortedException(
+                    Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), ""));
+        }
+    }
 
     /** Leaves an unused lazy connection alone, because the application may not have chosen its tenant yet. */
     private RollbackBehavior behavior() {

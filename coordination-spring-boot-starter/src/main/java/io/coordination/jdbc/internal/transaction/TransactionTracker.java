@@ -27,8 +27,6 @@ public final class TransactionTracker implements TransactionExecutionListener, T
     /** Prepares the transactions that begin on a thread. */
     public interface BeginListener {
 
-        
-
         /** An exception rolls the transaction back, and reaches the caller. */
         void afterBegin(ThreadTransaction transaction);
     }
@@ -86,8 +84,6 @@ public final class TransactionTracker implements TransactionExecutionListener, T
                 && !listeners.isEmpty()
                 && equals(listeners.get(listeners.size() - 1));
     }
-
-    
 
     private static boolean isTrackable(DefaultTransactionStatus status) {
         return status.isNewTransaction() && status.isNewSynchronization();

@@ -47,8 +47,6 @@ final class ThreadTransactions implements CacheTransactions, TransactionTracker.
         }
     }
 
-    
-
     @Override
     public void afterBegin(ThreadTransaction transaction) {
         // The transaction of another manager stays in use

@@ -24,8 +24,6 @@ public final class FencedManagers implements BeanPostProcessor, TransactionTrack
         return bean;
     }
 
-    
-
     @Override
     public void afterBegin(ThreadTransaction transaction) {
         TransactionFences known = fences;

@@ -1,11 +1,11 @@
 package io.coordination.spring.internal.fencing;
 
-import java.util.concurrent.atomic.AtomicReference;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.spring.internal.fencing.TransactionFences.Use;
 import io.coordination.spring.internal.transaction.DeclaredTransactions;
 import java.lang.reflect.Method;
 import java.util.List;
-import io.coordination.spring.internal.fencing.TransactionFences.Use;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,9 @@ public final class JdbcMethodFencing implements MethodFencing {
             return;
         }
         String obstacle = findObstacle(method, attribute != null);
-if (obstacle != null) { method.reportObstacle(obstacle, problems); }
+        if (obstacle != null) {
+            method.reportObstacle(obstacle, problems);
+        }
     }
 
     private @Nullable String findObstacle(FencedMethod method, boolean isTransactional) {
@@ -50,16 +52,20 @@ if (obstacle != null) { method.reportObstacle(obstacle, problems); }
         return fences.database().findObstacle();
     }
 
-    @Override public void declareUnfenced(String lockName) { fences.unfencedNames.add(lockName); }
+    @Override
+    public void declareUnfenced(String lockName) {
+        fences.unfencedNames.add(lockName);
+    }
 
-@Override public Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
+    @Override
+    public Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
         TransactionAttribute attribute = transactions.find(method, targetClass);
         Use use = attribute != null && DeclaredTransactions.suspendsCallers(attribute) ? Use.OUTSIDE : Use.UNTIL_COMMIT;
-return () -> {
-ThreadTransaction callers = ThreadTransaction.open();
-AtomicReference<Use> next = callers == null ? new AtomicReference<>() : TransactionFences.nextUse(callers);
-next.set(use);
-return () -> next.set(Use.FROM_CODE);
+        return () -> {
+            ThreadTransaction callers = ThreadTransaction.open();
+            AtomicReference<Use> next = callers == null ? new AtomicReference<>() : TransactionFences.nextUse(callers);
+            next.set(use);
+            return () -> next.set(Use.FROM_CODE);
         };
     }
 }

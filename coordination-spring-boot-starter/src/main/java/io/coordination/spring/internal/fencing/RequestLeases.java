@@ -1,9 +1,9 @@
 package io.coordination.spring.internal.fencing;
 
 import io.coordination.lock.internal.FencingListener;
-import java.util.function.Supplier;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
+import java.util.function.Supplier;
 
 /** A lease that outlives its request must not fence the next requests of that thread, which would fail once it is lost. */
 public record RequestLeases(Supplier<TransactionFences> fences) implements ServletRequestListener {

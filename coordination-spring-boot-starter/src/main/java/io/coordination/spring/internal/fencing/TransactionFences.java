@@ -1,24 +1,24 @@
 package io.coordination.spring.internal.fencing;
 
-import java.util.concurrent.atomic.AtomicReference;
-import org.springframework.beans.BeansException;
-import java.util.function.BiConsumer;
-import java.util.concurrent.ConcurrentHashMap;
-import java.sql.Connection;
-import java.util.function.Consumer;
 import io.coordination.jdbc.internal.fence.FenceDatabase;
+import io.coordination.jdbc.internal.fence.TransactionFence;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.lock.Lease;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.FencingListener;
-import io.coordination.lock.Lease;
-import java.util.List;
-import org.slf4j.Logger;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.coordination.runtime.SanitizingLogger;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import io.coordination.jdbc.internal.transaction.ThreadTransaction;
-import io.coordination.jdbc.internal.fence.TransactionFence;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.beans.BeansException;
 
 /** Fences each transaction that begins under a fenced lease, or in which such a lease is acquired. Thread-safe. */
 public final class TransactionFences implements FencingListener, TransactionFence.Problems {
@@ -58,10 +58,14 @@ public final class TransactionFences implements FencingListener, TransactionFenc
     }
 
     @Override
-    public void connect(ThreadLeases leases) { threadLeases = leases; }
+    public void connect(ThreadLeases leases) {
+        threadLeases = leases;
+    }
 
     /** Empty if the application has defined a lock manager of its own. */
-    Optional<ThreadLeases> threadLeases() { return Optional.ofNullable(threadLeases); }
+    Optional<ThreadLeases> threadLeases() {
+        return Optional.ofNullable(threadLeases);
+    }
 
     FenceDatabase database() {
         FenceDatabase known = database;
@@ -90,41 +94,65 @@ public final class TransactionFences implements FencingListener, TransactionFenc
         Use use = nextUse(transaction).getAndSet(Use.FROM_CODE);
         fence(transaction, leases, (fence, fenced) -> {
             List<FenceableLease> added = fence.join(fenced);
-            if (use == Use.FROM_CODE) { fence.expectRelease(added); }
+            if (use == Use.FROM_CODE) {
+                fence.expectRelease(added);
+            } else {
+                fence.watch();
+            }
         });
     }
 
     private void raise(List<FenceableLease> fenced) {
         try {
-            if (!fenced.isEmpty()) { database().raiser().beforeWork(fenced); }
+            if (!fenced.isEmpty()) {
+                database().raiser().beforeWork(fenced);
+            }
         } catch (BeansException startingOrClosing) {
-            log.debug("The database is not available yet, so the first transaction raises the token", startingOrClosing);
+            log.debug(
+                    "The database is not available yet, so the first transaction raises the token", startingOrClosing);
         }
     }
 
     /** Called before the starter reads entities again. */
     public void beforeRead(Connection connection) {
-        List<FenceableLease> fenced = fenced(threadLeases().filter(any -> ThreadTransaction.current() == null).map(ThreadLeases::list).orElse(List.of()));
-        if (!fenced.isEmpty()) { database().raiser().beforeRead(connection, fenced); }
+        List<FenceableLease> fenced = fenced(threadLeases()
+                .filter(any -> ThreadTransaction.current() == null)
+                .map(ThreadLeases::list)
+                .orElse(List.of()));
+        if (!fenced.isEmpty()) {
+            database().raiser().beforeRead(connection, fenced);
+        }
     }
 
     private static List<FenceableLease> fenced(List<FenceableLease> leases) {
-        return leases.isEmpty() ? leases : leases.stream().filter(FenceableLease::isFenced).toList();
+        return leases.isEmpty()
+                ? leases
+                : leases.stream().filter(FenceableLease::isFenced).toList();
     }
 
-    private void fence(ThreadTransaction transaction, List<FenceableLease> leases, BiConsumer<TransactionFence, List<FenceableLease>> add) {
+    private void fence(
+            ThreadTransaction transaction,
+            List<FenceableLease> leases,
+            BiConsumer<TransactionFence, List<FenceableLease>> add) {
         for (FenceableLease lease : leases) {
-            if (!transaction.isReadOnly() && transaction.connection() != null && lease.ignoresConfiguredFencing() && !unfencedNames.contains(lease.resource().name())) {
-                warnOnce(lease, "is configured as fenced, but a transaction runs under it with unfenced LockOptions, and"
-                        + " can lose an update. Start from DistributedLockManager.optionsFor instead of"
-                        + " LockOptions.defaults(), or set coordination.locks.names.<name>.fenced=false.");
+            if (!transaction.isReadOnly()
+                    && transaction.connection() != null
+                    && lease.ignoresConfiguredFencing()
+                    && !unfencedNames.contains(lease.resource().name())) {
+                warnOnce(
+                        lease,
+                        "is configured as fenced, but a transaction runs under it with unfenced LockOptions, and"
+                                + " can lose an update. Start from DistributedLockManager.optionsFor instead of"
+                                + " LockOptions.defaults(), or set coordination.locks.names.<name>.fenced=false.");
             }
         }
         List<FenceableLease> fenced = fenced(leases);
         TransactionFence fence = fenced.isEmpty() ? null : TransactionFence.of(database(), transaction, this);
         if (fence != null) {
             add.accept(fence, fenced);
-        } else if (!fenced.isEmpty() && !transaction.isReadOnly() && (transaction.flushesInCommit() || database().isUsedBy(transaction))) {
+        } else if (!fenced.isEmpty()
+                && !transaction.isReadOnly()
+                && (transaction.flushesInCommit() || database().isUsedBy(transaction))) {
             onUnsupported(fenced.get(0));
         } else {
             raise(fenced);
@@ -136,7 +164,9 @@ public final class TransactionFences implements FencingListener, TransactionFenc
         ThreadTransaction transaction = database == null ? null : ThreadTransaction.open();
         TransactionFence fence = transaction == null ? null : TransactionFence.of(database(), transaction, this);
         try {
-            if (fence != null && !fence.tryRemove(lease)) { retainer.accept(lease); }
+            if (fence != null && !fence.tryRemove(lease)) {
+                retainer.accept(lease);
+            }
         } catch (RuntimeException lost) {
             log.debug("A transaction cannot keep its lease, so its commit fails", lost);
         }
@@ -144,17 +174,22 @@ public final class TransactionFences implements FencingListener, TransactionFenc
 
     @Override
     public void onUnsupported(Lease lease) {
-        String problem = "cannot fence its transaction. That needs PostgreSQL, MariaDB or MySQL, or H2 with the fence table,"
-                + " and a transaction manager that exposes its connection. Check the fencing token yourself, and set"
-                + " fenced = false.";
-        if (!isDefault) { throw new IllegalStateException("The lock " + lease.resource().name() + " " + problem); }
+        String problem =
+                "cannot fence its transaction. That needs PostgreSQL, MariaDB or MySQL, or H2 with the fence table,"
+                        + " and a transaction manager that exposes its connection. Check the fencing token yourself, and set"
+                        + " fenced = false.";
+        if (!isDefault) {
+            throw new IllegalStateException("The lock " + lease.resource().name() + " " + problem);
+        }
         warnOnce(lease, problem);
     }
 
     @Override
     public void onLateRouting(Lease lease) {
-        warnOnce(lease, "has a transaction that chose its database after it began. That transaction could not wait for the"
-                + " delayed commit of an earlier holder. Choose the tenant before the transaction begins.");
+        warnOnce(
+                lease,
+                "has a transaction that chose its database after it began. That transaction could not wait for the"
+                        + " delayed commit of an earlier holder. Choose the tenant before the transaction begins.");
     }
 
     private void warnOnce(Lease lease, String problem) {

@@ -1,10 +1,10 @@
 package io.coordination.spring.internal.fresh;
 
 import java.sql.Connection;
-import java.util.function.Consumer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.hibernate.engine.spi.SessionImplementor;
 
@@ -25,7 +25,8 @@ final class EntityReader {
         UnverifiedEntities.of(session)
                 .whileReading(() -> SessionConnections.read(
                         session,
-                        reader -> { beforeRead.accept(reader.connection());
+                        reader -> {
+                            beforeRead.accept(reader.connection());
                             try (EntityRowComparator comparator =
                                     new EntityRowComparator(session, reader.connection(), entities.size())) {
                                 for (List<LoadedEntity> sameType : byType.values()) {

@@ -1,10 +1,10 @@
 package io.coordination.spring.internal.fresh;
 
-import java.util.function.Consumer;
 import io.coordination.jdbc.internal.transaction.HibernateTransaction;
 import io.coordination.lock.Lease;
 import java.sql.Connection;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;
 
@@ -21,9 +21,11 @@ final class HibernateSessionRefresher {
 
     private final StaleReadWarnings warnings;
     private final TransactionSnapshotChecker snapshots;
-private final Consumer<Connection> beforeRead;
+    private final Consumer<Connection> beforeRead;
 
-    HibernateSessionRefresher(StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, Consumer<Connection> beforeRead) { this.beforeRead = beforeRead;
+    HibernateSessionRefresher(
+            StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, Consumer<Connection> beforeRead) {
+        this.beforeRead = beforeRead;
         this.warnings = warnings;
         this.snapshots = snapshots;
     }
@@ -32,7 +34,8 @@ private final Consumer<Connection> beforeRead;
         return delegate instanceof SessionImplementor;
     }
 
-    private static boolean hasEntities(SessionImplementor session) { return session.getPersistenceContextInternal().getNumberOfManagedEntities() > 0;
+    private static boolean hasEntities(SessionImplementor session) {
+        return session.getPersistenceContextInternal().getNumberOfManagedEntities() > 0;
     }
 
     void refresh(Object delegate, Lease lease) {

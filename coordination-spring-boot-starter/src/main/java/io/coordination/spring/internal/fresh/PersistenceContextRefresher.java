@@ -1,14 +1,14 @@
 package io.coordination.spring.internal.fresh;
 
-import java.sql.Connection;
-import java.util.function.Consumer;
 import io.coordination.jdbc.internal.transaction.EntityManagers;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockedWorkListener;
 import jakarta.persistence.EntityManager;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -21,7 +21,8 @@ public final class PersistenceContextRefresher implements LockedWorkListener {
     private final StaleReadWarnings warnings;
     private final @Nullable HibernateSessionRefresher hibernateRefresher;
 
-    public PersistenceContextRefresher(StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, Consumer<Connection> beforeRead) {
+    public PersistenceContextRefresher(
+            StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, Consumer<Connection> beforeRead) {
         this.warnings = warnings;
         this.hibernateRefresher =
                 ClassUtils.isPresent("org.hibernate.Session", PersistenceContextRefresher.class.getClassLoader())
@@ -42,8 +43,6 @@ public final class PersistenceContextRefresher implements LockedWorkListener {
             }
         }
     }
-
-    
 
     private void refresh(HibernateSessionRefresher refresher, Object session, Lease lease) {
         try {

@@ -1,11 +1,11 @@
 package io.coordination.spring.internal.fresh;
 
+import io.coordination.jdbc.internal.fence.TransactionFence;
 import io.coordination.jdbc.internal.transaction.IsolationLevels;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockedWorkListener;
-import io.coordination.jdbc.internal.fence.TransactionFence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -45,9 +45,7 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
      */
     boolean check(Object source, Connection connection, Lease lease) {
         try {
-            if (TransactionConnection.isUnusedLazyProxy(connection)
-                    || connection.getAutoCommit()
-                    ) {
+            if (TransactionConnection.isUnusedLazyProxy(connection) || connection.getAutoCommit()) {
                 return false;
             }
             int isolation = IsolationLevels.ofExistingSnapshot(source, connection);
@@ -55,7 +53,9 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
                 return false;
             }
             warnings.report(
-                    TransactionFence.isNewerThanSnapshot(lease.resource(), lease.token()) ? StaleRead.FENCED_SNAPSHOT : StaleRead.SNAPSHOT,
+                    TransactionFence.isNewerThanSnapshot(lease.resource(), lease.token())
+                            ? StaleRead.FENCED_SNAPSHOT
+                            : StaleRead.SNAPSHOT,
                     lease,
                     isolation == Connection.TRANSACTION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE READ");
         } catch (SQLException failure) {

@@ -48,8 +48,10 @@ enum Refusal {
             return lock.reason() == LockNotAcquiredException.Reason.BUSY ? BUSY : UNAVAILABLE;
         }
         // By name, because Spring's support for transactions may be missing
-if (failure.getClass().getName().equals("io.coordination.jdbc.internal.fence.StaleSnapshotException")) { return BUSY; }
-if (failure instanceof OperationRejectedException operation) {
+        if (failure.getClass().getName().equals("io.coordination.jdbc.internal.fence.StaleSnapshotException")) {
+            return BUSY;
+        }
+        if (failure instanceof OperationRejectedException operation) {
             return switch (operation.reason()) {
                 case DUPLICATE -> BUSY;
                 case QUEUE_FULL, EVICTED, SHUT_DOWN -> UNAVAILABLE;

@@ -22,7 +22,7 @@ public final class StarterHints implements RuntimeHintsRegistrar {
 
     private static final List<String> OPTIONAL_LIBRARY_CLASSES = List.of(
             "com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl",
-"com.fasterxml.jackson.databind.ObjectMapper",
+            "com.fasterxml.jackson.databind.ObjectMapper",
             "com.zaxxer.hikari.HikariCredentialsProvider",
             "com.zaxxer.hikari.HikariDataSource",
             "io.lettuce.core.RedisClient",

@@ -136,11 +136,13 @@ public final class AnnotatedMethods implements JobFinder {
                     problems.stream().map(problem -> location + ": " + problem).toList());
         }
         declareUnfencedLocks(annotated);
-if (Signatures.isCoroutine(method)) {
+        if (Signatures.isCoroutine(method)) {
             return CoroutineCall.of(method, annotated);
         }
         MethodCall call = warnIfOnlyLocked(annotated, annotated.call(transaction));
-        Supplier<Runnable> aroundCall = annotated.isFenced() || annotated.leader() != null ? fencing.get().aroundCalls(method, targetClass) : null;
+        Supplier<Runnable> aroundCall = annotated.isFenced() || annotated.leader() != null
+                ? fencing.get().aroundCalls(method, targetClass)
+                : null;
         return aroundCall == null
                 ? call
                 : current -> {
@@ -170,18 +172,26 @@ if (Signatures.isCoroutine(method)) {
     }
 
     private void declareUnfencedLocks(AnnotatedMethod annotated) {
-annotated.declaredLocks().stream().filter(lock -> !lock.options().fenced()).forEach(lock -> fencing.get().declareUnfenced(lock.name())); }
+        annotated.declaredLocks().stream()
+                .filter(lock -> !lock.options().fenced())
+                .forEach(lock -> fencing.get().declareUnfenced(lock.name()));
+    }
 
-/** Adds the reasons why the method's locks cannot be fenced to {@code problems}. */
-void validateFencing(AnnotatedMethod annotated, Method method, Class<?> targetClass, List<String> problems) {
-declareUnfencedLocks(annotated);
-LeaderMethod leader = annotated.leader();
-boolean isRequired = annotated.declaredLocks().stream().anyMatch(DeclaredLock::requiresFencing) || (leader != null && Boolean.TRUE.equals(leader.fenced()));
-if (isRequired || annotated.isFenced()) {
-boolean isCoroutine = Signatures.isCoroutine(method);
-boolean isPublisher = ReturnType.of(method, targetClass).isPublisher() && !isCoroutine;
-fencing.get().validate(new MethodFencing.FencedMethod(method, targetClass, isRequired, isPublisher, isCoroutine), problems);
-} }
+    /** Adds the reasons why the method's locks cannot be fenced to {@code problems}. */
+    void validateFencing(AnnotatedMethod annotated, Method method, Class<?> targetClass, List<String> problems) {
+        declareUnfencedLocks(annotated);
+        LeaderMethod leader = annotated.leader();
+        boolean isRequired = annotated.declaredLocks().stream().anyMatch(DeclaredLock::requiresFencing)
+                || (leader != null && Boolean.TRUE.equals(leader.fenced()));
+        if (isRequired || annotated.isFenced()) {
+            boolean isCoroutine = Signatures.isCoroutine(method);
+            boolean isPublisher = ReturnType.of(method, targetClass).isPublisher() && !isCoroutine;
+            fencing.get()
+                    .validate(
+                            new MethodFencing.FencedMethod(method, targetClass, isRequired, isPublisher, isCoroutine),
+                            problems);
+        }
+    }
 
     @Override
     public @Nullable Job find(ScheduledMethod method) {

@@ -42,7 +42,12 @@ public record BlockingCall(LockedMethod method, RunningTransaction transaction) 
 
     @SuppressWarnings("try") // closes the frame before the lease
     private @Nullable Object runUntilReturned(MethodInvocation invocation, Lease lease) throws Throwable {
-        if (transaction.adopt(lease)) { try { return invocation.proceed(); } finally { RunningTransaction.markRetained(lease); }
+        if (transaction.adopt(lease)) {
+            try {
+                return invocation.proceed();
+            } finally {
+                RunningTransaction.markRetained(lease);
+            }
         }
         try (LeaseFrame frame = lease.enter()) {
             Object result = invocation.proceed();

@@ -1,13 +1,13 @@
 package io.coordination.spring.method.internal.lock;
 
-import io.coordination.lock.internal.FenceableLease;
-import io.coordination.election.Leadership;
-import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseFrame;
 import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.LeaderOnly.Elsewhere;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.election.Leadership;
 import io.coordination.election.NotLeaderException;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseFrame;
+import io.coordination.lock.internal.FenceableLease;
 import io.coordination.spring.method.internal.advice.MethodCall;
 import io.coordination.spring.method.internal.declaration.AnnotationAttributes;
 import io.coordination.spring.method.internal.declaration.ReturnType;
@@ -24,13 +24,20 @@ import org.jspecify.annotations.Nullable;
  * @param coordinator the coordinator, looked up on the first call
  */
 public record LeaderMethod(
-        String group, Elsewhere elsewhere, @Nullable Boolean fenced, ReturnType returnType, Supplier<InstanceCoordinator> coordinator) {
+        String group,
+        Elsewhere elsewhere,
+        @Nullable Boolean fenced,
+        ReturnType returnType,
+        Supplier<InstanceCoordinator> coordinator) {
 
     /** Returns the lease under which the method runs. */
-public Lease leaseOf(Leadership leadership) {
-return fenced != null && leadership.lease() instanceof FenceableLease lease ? lease.withFenced(fenced) : leadership.lease(); }
+    public Lease leaseOf(Leadership leadership) {
+        return fenced != null && leadership.lease() instanceof FenceableLease lease
+                ? lease.withFenced(fenced)
+                : leadership.lease();
+    }
 
-/** Returns a call that runs {@code inner} only on the leader. */
+    /** Returns a call that runs {@code inner} only on the leader. */
     @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
     public MethodCall wrap(MethodCall inner) {
         return invocation -> {
@@ -38,8 +45,13 @@ return fenced != null && leadership.lease() instanceof FenceableLease lease ? le
             try {
                 return coordinator.get().<@Nullable Object, Exception>callAsLeader(group, leadership -> {
                     started.set(true);
-                    LeaseFrame frame = fenced == null ? () -> {} : leaseOf(leadership).enter();
-try { return inner.call(invocation); } finally { frame.leave(); }
+                    LeaseFrame frame =
+                            fenced == null ? () -> {} : leaseOf(leadership).enter();
+                    try {
+                        return inner.call(invocation);
+                    } finally {
+                        frame.leave();
+                    }
                 });
             } catch (NotLeaderException notLeader) {
                 if (started.get() || elsewhere == Elsewhere.FAIL) {
@@ -70,6 +82,11 @@ try { return inner.call(invocation); } finally { frame.leave(); }
             // Fails for an unknown group
             attributes.tryCreate("", () -> coordinator.get().status(group));
         }
-        return new LeaderMethod(group, annotation.elsewhere(), attributes.readSingleValue("fenced", annotation.fenced()), returnType, coordinator);
+        return new LeaderMethod(
+                group,
+                annotation.elsewhere(),
+                attributes.readSingleValue("fenced", annotation.fenced()),
+                returnType,
+                coordinator);
     }
 }

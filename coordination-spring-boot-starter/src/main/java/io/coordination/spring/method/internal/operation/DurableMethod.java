@@ -62,8 +62,11 @@ public final class DurableMethod {
                 .parameters(parameters)
                 .formerNames(declaration.formerNames().toArray(String[]::new))
                 .lockNames(declaration.locks().stream().map(DeclaredLock::name).toArray(String[]::new));
-        declaration.locks().forEach(lock -> builder.declareFencing(lock.name(), lock.options().fenced()));
-if (rollback != null) {
+        declaration
+                .locks()
+                .forEach(lock ->
+                        builder.declareFencing(lock.name(), lock.options().fenced()));
+        if (rollback != null) {
             builder.rollback((values, context) ->
                     rollback.undo(resolveReceiver(), values.toArray(), context, UnaryOperator.identity()));
         }

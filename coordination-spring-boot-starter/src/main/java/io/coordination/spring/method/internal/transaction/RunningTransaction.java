@@ -1,7 +1,7 @@
 package io.coordination.spring.method.internal.transaction;
 
-import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.Lease;
+import io.coordination.lock.internal.FenceableLease;
 
 /** The transaction of the thread that calls an annotated method, if there is one. */
 @FunctionalInterface
@@ -23,8 +23,19 @@ public interface RunningTransaction {
      */
     default void adoptSecondHandle(Lease lease) {
         Lease second = lease.reenter();
-        if (adopt(second)) { markRetained(second); } else { second.close(); } }
+        if (adopt(second)) {
+            markRetained(second);
+        } else {
+            second.close();
+        }
+    }
 
-/** Declares that only the transaction still needs an adopted lease. */
-static void markRetained(Lease lease) { for (Lease handle : lease.byResource().values()) { if (handle instanceof FenceableLease fenceable) { fenceable.markRetained(); } } }
+    /** Declares that only the transaction still needs an adopted lease. */
+    static void markRetained(Lease lease) {
+        for (Lease handle : lease.byResource().values()) {
+            if (handle instanceof FenceableLease fenceable) {
+                fenceable.markRetained();
+            }
+        }
+    }
 }
