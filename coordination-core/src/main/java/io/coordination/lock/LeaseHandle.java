@@ -8,6 +8,8 @@ import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -103,7 +105,11 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
                 ? lease
                 : lease.byResource().values().iterator().next();
         if (first instanceof LeaseHandle handle) {
-            handle.manager.workListeners.fence(lease);
+            handle.manager.workListeners.fence(() -> {
+                List<FenceableLease> handles = new ArrayList<>(1);
+                forEach(lease, handles::add);
+                return handles;
+            });
         }
         return notifyWorkListeners(lease);
     }

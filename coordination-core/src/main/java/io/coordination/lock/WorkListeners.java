@@ -3,9 +3,9 @@ package io.coordination.lock;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.FencingListener;
 import io.coordination.time.TimeSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,15 +44,13 @@ final class WorkListeners {
     }
 
     /** Not skipped for re-entry, because the thread may be in another transaction by then. */
-    void fence(Lease lease) {
+    void fence(Supplier<List<FenceableLease>> leases) {
         if (fencing != null) {
-            List<FenceableLease> handles = new ArrayList<>(1);
-            LeaseHandle.forEach(lease, handles::add);
-            fencing.beforeWork(handles);
+            fencing.beforeWork(leases.get());
         }
     }
 
-    void beforeRelease(LeaseHandle lease) {
+    void beforeRelease(FenceableLease lease) {
         if (fencing != null) {
             fencing.beforeRelease(lease);
         }

@@ -121,7 +121,7 @@ public final class JdbcFencingGuard implements Fence {
             throw new StaleTokenException(resource, token);
         }
         marks.watchRowLock(update, () -> new StaleTokenException(resource, token));
-        TransactionFence.markGuarded(resource);
+        TransactionFence.markGuarded(resource, token);
     }
 
     /**

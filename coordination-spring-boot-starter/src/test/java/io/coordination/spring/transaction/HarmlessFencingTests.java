@@ -10,6 +10,8 @@ import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
@@ -178,11 +180,17 @@ class HarmlessFencingTests {
     }
 
     @Test
-    void guardKeepsTheLastGeneratedKeyAndAllowsInnerTransactions() {
+    void guardKeepsTheLastGeneratedKeyAndBlocksNoOtherTransactionOfItsLease() {
         String lastKey = server == Server.POSTGRESQL ? "select 7" : "select last_insert_id(%s)";
         accounts.run(id, () -> {
             shop.jdbc.execute(lastKey.replace("%s", "7"));
-            shop.bean(JdbcFencingGuard.class).check(locks.current().orElseThrow());
+            Lease lease = locks.current().orElseThrow();
+            shop.bean(JdbcFencingGuard.class).check(lease);
+            onOtherThread(() -> {
+                LeaseFrame frame = lease.enter();
+                shop.inTransaction(() -> {});
+                frame.close();
+            });
             accounts.runInNewTransaction(id, () -> shop.deposit(id, () -> {}));
 
             assertThat(shop.jdbc.queryForObject(lastKey.replace("%s", ""), Integer.class))

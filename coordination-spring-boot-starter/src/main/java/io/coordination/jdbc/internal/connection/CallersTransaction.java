@@ -230,22 +230,7 @@ public final class CallersTransaction {
                 throw failure.get();
             }
         };
-        Sql checked = dialect.failUnlessChanged(delete, 1);
-        Function<List<Sql>, Sql> joinWithCommit = dialect.joinWithCommit(jdbc);
-        boolean isScheduled;
-        if (checked == null || joinWithCommit == null) {
-            isScheduled = false;
-        } else if (dialect.abortsAfterFailure()) {
-            Sql deleteAndCommit = joinWithCommit.apply(dialect.usingIndexes(checked));
-            Runnable commit = () -> runInside(last -> execute(last, deleteAndCommit));
-            isScheduled = require().commitWith(() -> runExplained(commit, failure));
-        } else {
-            LastStatement last = new LastStatement(checked, refusal -> explain(refusal, failure), deleteAlone);
-            isScheduled = !require().isCompleting() && require().commitWithCheck(last);
-        }
-        if (!isScheduled) {
-            deleteAlone.run();
-        }
+        changeLast(require(), jdbc, delete, 1, failure, deleteAlone);
     }
 
     private static void runExplained(Runnable commit, Supplier<RuntimeException> failure) {

@@ -30,7 +30,7 @@ import org.springframework.util.StringUtils;
  * The dialect for MariaDB and MySQL. Writes cannot return rows, but can return a single number through
  * {@code last_insert_id}.
  */
-public record MySqlDialect() implements Dialect {
+record MySqlDialect() implements Dialect {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 

@@ -1,10 +1,10 @@
 package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.MySqlDialect;
-import io.coordination.jdbc.internal.dialect.PostgresDialect;
+import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
+import io.coordination.jdbc.internal.dialect.FenceDialect;
 import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -25,39 +25,25 @@ final class AdvisoryLocks {
 
     private AdvisoryLocks() {}
 
-    static boolean existIn(Dialect dialect) {
-        return dialect instanceof PostgresDialect || dialect instanceof MySqlDialect;
-    }
-
     static void awaitCommits(Session jdbc, List<LeaseFence> fences, FenceWaits waits) {
-        await(
-                jdbc,
-                fences,
-                waits,
-                fence -> jdbc.dialect() instanceof PostgresDialect
-                        ? new Sql(
-                                "case when pg_try_advisory_lock(?) then pg_advisory_unlock(?) else false end",
-                                fence.advisoryKey(),
-                                fence.advisoryKey())
-                        : new Sql("if(get_lock(?, 1), release_lock(?), 0)", fence.digest, fence.digest));
+        await(jdbc, fences, waits, FenceDialect.of(jdbc.dialect())::passAdvisoryLock);
     }
 
-    /** On MariaDB and MySQL, the locks belong to the session, so they need {@link #release} even if this fails. */
-    static void take(Session jdbc, List<LeaseFence> fences, FenceWaits waits) {
-        await(
-                jdbc,
-                fences,
-                waits,
-                fence -> jdbc.dialect() instanceof PostgresDialect
-                        ? new Sql("pg_try_advisory_xact_lock_shared(?)", fence.advisoryKey())
-                        : new Sql("get_lock(?, 1)", fence.digest));
+    /** Holds the locks until the transaction has ended. */
+    static void take(ThreadTransaction transaction, Session jdbc, List<LeaseFence> fences, FenceWaits waits) {
+        FenceDialect dialect = FenceDialect.of(jdbc.dialect());
+        String release = dialect.releaseAdvisoryLock();
+        if (release != null) {
+            Connection physical = DriverTransactionStatus.unwrap(jdbc.connection());
+            transaction.register(new AfterEnd(() -> release(release, jdbc.connection(), physical, fences)));
+        }
+        await(jdbc, fences, waits, dialect::takeAdvisoryLock);
     }
 
     /** The wait is short, because the caller holds a connection of the pool. */
-    private static void await(
-            Session jdbc, List<LeaseFence> fences, FenceWaits waits, Function<LeaseFence, Sql> attempt) {
-        for (LeaseFence fence : existIn(jdbc.dialect()) ? fences : List.<LeaseFence>of()) {
-            Sql query = new Sql("select ").add(attempt.apply(fence));
+    private static void await(Session jdbc, List<LeaseFence> fences, FenceWaits waits, Function<String, Sql> attempt) {
+        for (LeaseFence fence : FenceDialect.of(jdbc.dialect()).hasAdvisoryLocks() ? fences : List.<LeaseFence>of()) {
+            Sql query = attempt.apply(fence.digest);
             BooleanSupplier succeeds =
                     () -> Boolean.TRUE.equals(jdbc.queryForObject(query.text(), Boolean.class, query.values()));
             if (!succeeds.getAsBoolean() && !waits.poll(fence.lease.resource(), FenceDatabase.TIMEOUT, succeeds)) {
@@ -67,8 +53,8 @@ final class AdvisoryLocks {
         }
     }
 
-    static void release(Connection connection, Connection physical, List<LeaseFence> fences) {
-        try (PreparedStatement statement = connection.prepareStatement("select release_lock(?)")) {
+    private static void release(String sql, Connection connection, Connection physical, List<LeaseFence> fences) {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (LeaseFence fence : fences) {
                 statement.setString(1, fence.digest);
                 statement.execute();

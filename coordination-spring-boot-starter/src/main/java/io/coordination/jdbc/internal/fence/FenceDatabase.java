@@ -11,6 +11,7 @@ import io.coordination.jdbc.internal.connection.PendingLookupException;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
+import io.coordination.jdbc.internal.dialect.FenceDialect;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.MissingTableException;
@@ -63,7 +64,6 @@ public final class FenceDatabase implements AutoCloseable {
 
     final FenceTable table;
     final FenceWaits waits;
-    final TokenRaiser raiser = new TokenRaiser(this);
 
     private final @Nullable DataSource dataSource;
     private final TableSet tables;
@@ -99,7 +99,7 @@ public final class FenceDatabase implements AutoCloseable {
                 : new OwnConnections(
                         target,
                         table.name(),
-                        dialect -> null,
+                        Dialect::idleTransactionTimeout,
                         reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
         this.sweeper = new SerialTask(
                 "Deleting the rows of fenced locks",
@@ -113,10 +113,6 @@ public final class FenceDatabase implements AutoCloseable {
             // Sweep soon, because an instance may not live for an hour
             sweeper.requestAfter(Duration.ofSeconds(ThreadLocalRandom.current().nextInt(150, 450)));
         }
-    }
-
-    public TokenRaiser raiser() {
-        return raiser;
     }
 
     /** Whether statements on the application's data source take part in the transaction. */
@@ -200,7 +196,10 @@ public final class FenceDatabase implements AutoCloseable {
     public @Nullable String findObstacle() {
         try {
             Setup found = connections == null || isDown.get() ? null : setup.get();
-            if (found != null && found.rows() == null && !AdvisoryLocks.existIn(found.dialect()) && !isRouted()) {
+            if (found != null
+                    && found.rows() == null
+                    && !FenceDialect.of(found.dialect()).hasAdvisoryLocks()
+                    && !isRouted()) {
                 return found.dialect().isSupported()
                         ? found.problem()
                         : "only PostgreSQL, MariaDB, MySQL and H2 are supported.";

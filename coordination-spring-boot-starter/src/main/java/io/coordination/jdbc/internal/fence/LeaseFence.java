@@ -1,12 +1,10 @@
 package io.coordination.jdbc.internal.fence;
 
-import io.coordination.jdbc.internal.fence.FenceRows.Row;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.lock.internal.FenceableLease;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +15,7 @@ final class LeaseFence {
     private static final long RAISE_INTERVAL = Duration.ofHours(1).toNanos();
 
     /** @param row has this lease's token, or a higher one */
-    record Raise(FenceRows rows, Row row, long at) {}
+    record Raise(String table, FenceRow row, long at) {}
 
     final FenceableLease lease;
 
@@ -27,7 +25,7 @@ final class LeaseFence {
     volatile @Nullable Raise raise;
 
     /** The row before the holder's first read, if the token cannot be raised. */
-    volatile @Nullable Row firstSeen;
+    volatile @Nullable FenceRow firstSeen;
 
     volatile boolean hasCommitted;
 
@@ -41,18 +39,14 @@ final class LeaseFence {
         return lease.token().value();
     }
 
-    long advisoryKey() {
-        return HexFormat.fromHexDigitsToLong(digest, 0, 16);
+    FenceRow raisedRow() {
+        Raise known = raise;
+        return known == null ? FenceRow.MISSING : known.row();
     }
 
-    Row raisedRow() {
+    boolean isRaisedIn(String table) {
         Raise known = raise;
-        return known == null ? Row.MISSING : known.row();
-    }
-
-    boolean isRaisedIn(@Nullable FenceRows rows) {
-        Raise known = raise;
-        return known != null && known.rows().equals(rows) && System.nanoTime() - known.at() < RAISE_INTERVAL;
+        return known != null && known.table().equals(table) && System.nanoTime() - known.at() < RAISE_INTERVAL;
     }
 
     /** Throws if the lease is known to have ended. */

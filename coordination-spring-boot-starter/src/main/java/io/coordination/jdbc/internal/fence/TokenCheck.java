@@ -4,11 +4,8 @@ import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
-import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
-import io.coordination.jdbc.internal.dialect.MySqlDialect;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
-import io.coordination.jdbc.internal.fence.FenceRows.Row;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.sql.Connection;
 import java.sql.Savepoint;
@@ -16,17 +13,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import org.springframework.core.PriorityOrdered;
 import org.springframework.dao.DataAccessException;
-import org.springframework.transaction.support.TransactionSynchronization;
 
 /** The second step of fencing: a commit requires its tokens to be the highest, and later holders wait until it is done. */
-record TokenCheck(FenceDatabase database, ThreadTransaction transaction, List<LeaseFence> fences) {
+record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction transaction, List<LeaseFence> fences) {
 
     /** @param isStrict whether the transaction cannot change a row that is newer than its snapshot */
     void run(Session jdbc, Access access, boolean isStrict) {
         FenceRows rows = access == Access.NONE ? null : database.rows();
-        boolean isRaised = database.raiser.unraised(fences).isEmpty();
+        boolean isRaised = raiser.unraised(fences).isEmpty();
         boolean isDirect = isRaised && access == Access.DIRECT;
         // A router may have chosen a read-only pool
         if (rows != null && isDirect && !isStrict && !database.isRouted()) {
@@ -38,9 +33,10 @@ record TokenCheck(FenceDatabase database, ThreadTransaction transaction, List<Le
         if (rows != null && isDirect && mayTry && tryInSavepoint(jdbc, () -> check(jdbc, rows))) {
             return;
         }
-        takeAdvisoryLocks(jdbc);
+        database.warnOfFallback();
+        AdvisoryLocks.take(transaction, jdbc, fences, database.waits);
         if (rows == null) {
-            database.raiser.unlessDown(() -> database.raiser.refresh(fences));
+            raiser.unlessDown(() -> raiser.refresh(fences));
         } else if (!isRaised) {
             tryInSavepoint(jdbc, () -> store(jdbc, rows, isStrict));
         } else if (isDirect || !mayTry || !tryInSavepoint(jdbc, () -> check(jdbc, rows))) {
@@ -93,23 +89,14 @@ record TokenCheck(FenceDatabase database, ThreadTransaction transaction, List<Le
                 });
     }
 
-    private void takeAdvisoryLocks(Session jdbc) {
-        database.warnOfFallback();
-        if (jdbc.dialect() instanceof MySqlDialect) {
-            Connection physical = DriverTransactionStatus.unwrap(jdbc.connection());
-            transaction.register(new AfterEnd(() -> AdvisoryLocks.release(jdbc.connection(), physical, fences)));
-        }
-        AdvisoryLocks.take(jdbc, fences, database.waits);
-    }
-
     /** Later holders are excluded by the advisory locks. Those with a snapshot must still learn of this commit. */
     private void checkOutside(FenceRows rows) {
-        if (!database.raiser.refresh(fences)) {
+        if (!raiser.refresh(fences)) {
             throw refuse();
         }
         fences.forEach(LeaseFence::requireCurrent);
         Runnable recordCommit =
-                () -> database.raiser.unlessDown(() -> database.outside().run(jdbc -> rows.recordCommit(jdbc, fences)));
+                () -> raiser.unlessDown(() -> database.outside().run(jdbc -> rows.recordCommit(jdbc, fences)));
         // Also beforehand, in case this instance stops after the commit
         recordCommit.run();
         transaction.register(new AfterEnd(recordCommit));
@@ -120,7 +107,7 @@ record TokenCheck(FenceDatabase database, ThreadTransaction transaction, List<Le
             if (fence.lease.isPermit() || (isStrict && fence.hasCommitted)) {
                 continue;
             }
-            Row seen = Objects.requireNonNullElseGet(
+            FenceRow seen = Objects.requireNonNullElseGet(
                     fence.firstSeen, () -> rows.read(jdbc, List.of(fence)).apply(fence));
             long stored = rows.storeIfUnchanged(jdbc, fence, seen);
             if (stored != fence.token()) {
@@ -131,26 +118,5 @@ record TokenCheck(FenceDatabase database, ThreadTransaction transaction, List<Le
             }
         }
         return true;
-    }
-
-    /** Runs early, because a later callback may release the lease, or begin another transaction under it. */
-    private record AfterEnd(Runnable action) implements TransactionSynchronization, PriorityOrdered {
-
-        @Override
-        public int getOrder() {
-            return HIGHEST_PRECEDENCE + 1;
-        }
-
-        @Override
-        public void afterCommit() {
-            action.run();
-        }
-
-        @Override
-        public void afterCompletion(int status) {
-            if (status != STATUS_COMMITTED) {
-                action.run();
-            }
-        }
     }
 }

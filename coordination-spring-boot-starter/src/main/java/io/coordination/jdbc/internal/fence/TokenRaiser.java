@@ -3,9 +3,9 @@ package io.coordination.jdbc.internal.fence;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.FenceDialect;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
-import io.coordination.jdbc.internal.fence.FenceRows.Row;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.runtime.Workers;
@@ -35,13 +35,13 @@ public final class TokenRaiser {
     /** Even a caller that does not wait for its lock outlasts a short statement on the row. */
     private static final Duration MIN_WAIT = Duration.ofMillis(500);
 
-    private final FenceDatabase database;
+    public final FenceDatabase database;
     private final RequestBatcher<List<LeaseFence>, Boolean> firstAttempts;
 
     /** Separate, because not every database can skip every locked row. */
     private final RequestBatcher<List<LeaseFence>, Boolean> retries;
 
-    TokenRaiser(FenceDatabase database) {
+    public TokenRaiser(FenceDatabase database) {
         this.database = database;
         Executor workers = Workers.onDemand("coordination-fences");
         this.firstAttempts = new RequestBatcher<>(workers, BATCH_SIZE, this::raiseBatch);
@@ -96,15 +96,16 @@ public final class TokenRaiser {
         AdvisoryLocks.awaitCommits(jdbc, fences, database.waits);
         FenceRows rows = database.rows();
         if (access != Access.NONE && rows != null && unraised.stream().anyMatch(fence -> fence.firstSeen == null)) {
-            Function<LeaseFence, Row> seen = rows.read(jdbc, unraised);
+            Function<LeaseFence, FenceRow> seen = rows.read(jdbc, unraised);
             unraised.forEach(fence -> fence.firstSeen = Objects.requireNonNullElse(fence.firstSeen, seen.apply(fence)));
         }
-        return access != Access.NONE || AdvisoryLocks.existIn(jdbc.dialect());
+        return access != Access.NONE || FenceDialect.of(jdbc.dialect()).hasAdvisoryLocks();
     }
 
     List<LeaseFence> unraised(List<LeaseFence> fences) {
+        FenceRows rows = database.rows();
         return fences.stream()
-                .filter(fence -> !fence.isRaisedIn(database.rows()))
+                .filter(fence -> rows == null || !fence.isRaisedIn(rows.table()))
                 .toList();
     }
 
@@ -151,18 +152,18 @@ public final class TokenRaiser {
                 .flatMap(List::stream)
                 .forEach(fence ->
                         latest.merge(fence.digest, fence, (one, other) -> one.token() > other.token() ? one : other));
-        Map<String, Row> stored = new HashMap<>();
+        Map<String, FenceRow> stored = new HashMap<>();
         for (List<LeaseFence> part : FenceRows.split(List.copyOf(latest.values()))) {
             stored.putAll(database.outside().call(jdbc -> rows.raise(jdbc, part)));
         }
         return request -> {
             boolean isComplete = true;
             for (LeaseFence fence : request) {
-                Row row = stored.getOrDefault(rows.id(fence), Row.MISSING);
+                FenceRow row = stored.getOrDefault(rows.id(fence), FenceRow.MISSING);
                 if (row.token() < fence.token()) {
                     isComplete = false;
                 } else {
-                    fence.raise = new LeaseFence.Raise(rows, row, System.nanoTime());
+                    fence.raise = new LeaseFence.Raise(rows.table(), row, System.nanoTime());
                 }
             }
             return isComplete;

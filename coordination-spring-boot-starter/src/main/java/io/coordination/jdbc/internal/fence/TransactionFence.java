@@ -4,10 +4,8 @@ import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.dialect.MySqlDialect;
-import io.coordination.jdbc.internal.dialect.PostgresDialect;
+import io.coordination.jdbc.internal.dialect.FenceDialect;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
-import io.coordination.jdbc.internal.fence.FenceRows.Row;
 import io.coordination.jdbc.internal.transaction.IsolationLevels;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
@@ -16,7 +14,6 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.Resource;
 import io.coordination.lock.internal.FenceableLease;
-import java.sql.Connection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,8 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.TransientDataAccessResourceException;
@@ -38,13 +36,15 @@ public final class TransactionFence {
 
     private static final String UNKNOWN_WRITES = "?";
 
-    /** What the guard and the warnings need to know of a transaction. */
-    private record Notes(Set<Resource> guarded, Map<Resource, FencingToken> newerThanSnapshot) {
+    private record Token(Resource resource, FencingToken token) {
 
-        static Notes of(ThreadTransaction transaction) {
-            return transaction.attribute(Notes.class, unused -> new Notes(new HashSet<>(), new HashMap<>()));
+        static Token of(LeaseFence fence) {
+            return new Token(fence.lease.resource(), fence.lease.token());
         }
     }
+
+    /** The transactions in which the guard has locked a row. Others under the same lease must not wait for them. */
+    private static final Map<Token, ThreadTransaction> GUARDED = new ConcurrentHashMap<>();
 
     /** Receives the leases whose transactions are not fenced, or not fully. */
     public interface Problems {
@@ -55,6 +55,7 @@ public final class TransactionFence {
     }
 
     private final FenceDatabase database;
+    private final TokenRaiser raiser;
     private final ThreadTransaction transaction;
     private final TransactionConnection connection;
     private final DataSource dataSource;
@@ -70,8 +71,9 @@ public final class TransactionFence {
     private boolean isCheckScheduled;
 
     private TransactionFence(
-            FenceDatabase database, ThreadTransaction transaction, DataSource dataSource, Problems problems) {
-        this.database = database;
+            TokenRaiser raiser, ThreadTransaction transaction, DataSource dataSource, Problems problems) {
+        this.database = raiser.database;
+        this.raiser = raiser;
         this.transaction = transaction;
         this.connection = Objects.requireNonNull(transaction.connection());
         this.dataSource = dataSource;
@@ -79,31 +81,37 @@ public final class TransactionFence {
     }
 
     /** Returns null if the transaction exposes no JDBC connection. */
-    public static @Nullable TransactionFence of(
-            FenceDatabase database, ThreadTransaction transaction, Problems problems) {
+    public static @Nullable TransactionFence of(TokenRaiser raiser, ThreadTransaction transaction, Problems problems) {
         TransactionConnection connection = transaction.connection();
         DataSource source = connection == null ? null : connection.dataSource();
         return source == null
                 ? null
                 : transaction.attribute(
-                        database, unused -> new TransactionFence(database, transaction, source, problems));
+                        raiser.database, unused -> new TransactionFence(raiser, transaction, source, problems));
     }
 
     /** Whether the thread's transaction is fenced by this token, and may have taken its snapshot before. */
     public static boolean isNewerThanSnapshot(Resource resource, FencingToken token) {
         ThreadTransaction transaction = ThreadTransaction.open();
-        return transaction != null
-                && token.equals(Notes.of(transaction).newerThanSnapshot().get(resource));
+        return transaction != null && newerThanSnapshot(transaction).contains(new Token(resource, token));
     }
 
-    /** Notes that the guard has locked the row. That keeps other holders out, and an inner check would wait forever. */
-    public static void markGuarded(Resource resource) {
-        Notes.of(Objects.requireNonNull(ThreadTransaction.current())).guarded().add(resource);
+    private static Set<Token> newerThanSnapshot(ThreadTransaction transaction) {
+        return transaction.attribute(Token.class, unused -> new HashSet<>());
+    }
+
+    /** Notes that the guard has locked the row until the thread's transaction ends. */
+    public static void markGuarded(Resource resource, FencingToken token) {
+        ThreadTransaction transaction = Objects.requireNonNull(ThreadTransaction.current());
+        Token key = new Token(resource, token);
+        if (GUARDED.put(key, transaction) != transaction) {
+            transaction.register(new AfterEnd(() -> GUARDED.remove(key, transaction)));
+        }
     }
 
     /** Adds the leases under which the transaction has just begun. */
     public void beginUnder(List<FenceableLease> leases) {
-        List<LeaseFence> added = database.raiser.fencesOf(leases);
+        List<LeaseFence> added = raiser.fencesOf(leases);
         if (prepare(added)) {
             add(added);
             watch();
@@ -119,7 +127,7 @@ public final class TransactionFence {
 
     /** Adds leases that were acquired or entered while the transaction was running. Returns those that are new. */
     public List<FenceableLease> join(List<FenceableLease> leases) {
-        List<LeaseFence> added = database.raiser.fencesOf(leases).stream()
+        List<LeaseFence> added = raiser.fencesOf(leases).stream()
                 .filter(fence -> !fences.containsKey(fence))
                 .toList();
         boolean hasSnapshot =
@@ -135,18 +143,15 @@ public final class TransactionFence {
         return added.stream().map(fence -> fence.lease).toList();
     }
 
-    /** Under {@code SERIALIZABLE}, MariaDB and MySQL have no snapshot. H2 has one for each table. */
     private boolean mayHaveSnapshot(Session jdbc) {
         int level = jdbc.ask(open -> IsolationLevels.ofExistingSnapshot(dataSource, open));
-        return jdbc.dialect() instanceof PostgresDialect
-                ? level != Connection.TRANSACTION_NONE
-                : jdbc.dialect() instanceof MySqlDialect && level == Connection.TRANSACTION_REPEATABLE_READ;
+        return FenceDialect.of(jdbc.dialect()).hasSnapshot(level);
     }
 
     /** Runs the first step of fencing. Returns false if the transaction cannot be fenced. */
     private boolean prepare(List<LeaseFence> added) {
         if (database.isKnown() || connection.isUnused() || transaction.isReadOnly()) {
-            database.raiser.tryRaise(added);
+            raiser.tryRaise(added);
         }
         if (transaction.isReadOnly() && !database.isKnown()) {
             return false;
@@ -161,14 +166,13 @@ public final class TransactionFence {
 
     private boolean prepare(Session jdbc, List<LeaseFence> added) {
         preparedUrl = jdbc.url();
-        return database.raiser.prepare(jdbc, access(jdbc), added);
+        return raiser.prepare(jdbc, access(jdbc), added);
     }
 
     /** Borrows another connection for a moment, because the application may still choose its tenant. */
     private boolean prepareLazy(List<LeaseFence> added) {
         try {
-            return (database.isSelectedBy(dataSource)
-                            && database.raiser.unraised(added).isEmpty())
+            return (database.isSelectedBy(dataSource) && raiser.unraised(added).isEmpty())
                     || new CallersTransaction(dataSource, Database.Explainer.NONE)
                             .runOutside(jdbc -> prepare(jdbc, added));
         } catch (RuntimeException failure) {
@@ -189,7 +193,7 @@ public final class TransactionFence {
     private void add(List<LeaseFence> added) {
         if (!transaction.isReadOnly()) {
             // The row of a lost lease tells whether it already has a successor
-            database.raiser.unlessDown(() -> database.raiser.refresh(added.stream()
+            raiser.unlessDown(() -> raiser.refresh(added.stream()
                     .filter(fence -> fence.lease.state() == LeaseState.LOST)
                     .toList()));
             added.forEach(LeaseFence::requireCurrent);
@@ -213,9 +217,9 @@ public final class TransactionFence {
             }
             return;
         }
-        Map<LeaseFence, Row> recentlyUsed = new LinkedHashMap<>();
+        Map<LeaseFence, FenceRow> recentlyUsed = new LinkedHashMap<>();
         for (LeaseFence fence : added) {
-            Row row = fence.raisedRow();
+            FenceRow row = fence.raisedRow();
             if (row.token() == fence.token()
                     && row.mayHaveCommitWithin(connection.age())
                     && !Objects.equals(ownCommits.get(fence.lease.resource()), row.usedAt())) {
@@ -230,14 +234,13 @@ public final class TransactionFence {
                 transaction.beforeCommit(() -> compare(rows, recentlyUsed));
             }
         }
-        added.forEach(
-                fence -> Notes.of(transaction).newerThanSnapshot().put(fence.lease.resource(), fence.lease.token()));
+        added.forEach(fence -> newerThanSnapshot(transaction).add(Token.of(fence)));
     }
 
-    private void compare(FenceRows rows, Map<LeaseFence, Row> raised) {
-        Function<LeaseFence, Row> snapshot = call(jdbc -> rows.read(jdbc, List.copyOf(raised.keySet())));
+    private void compare(FenceRows rows, Map<LeaseFence, FenceRow> raised) {
+        Function<LeaseFence, FenceRow> snapshot = call(jdbc -> rows.read(jdbc, List.copyOf(raised.keySet())));
         raised.forEach((fence, row) -> {
-            Row seen = snapshot.apply(fence);
+            FenceRow seen = snapshot.apply(fence);
             if (seen.token() != fence.token() && seen.usedAt() != row.usedAt()) {
                 throw new StaleSnapshotException(fence.lease.resource());
             }
@@ -249,13 +252,13 @@ public final class TransactionFence {
         if (!transaction.isReadOnly()
                 && leases.stream().anyMatch(lease -> lease.isAcquiredByCallingThread() && !lease.isPermit())) {
             String writes = connection.describeWrites().orElse(UNKNOWN_WRITES);
-            database.raiser.fencesOf(leases).forEach(fence -> fences.put(fence, writes));
+            raiser.fencesOf(leases).forEach(fence -> fences.put(fence, writes));
         }
     }
 
     /** Removes a lease that is being released. Returns false if the transaction may have written under it, and so must keep it. */
     public boolean tryRemove(FenceableLease lease) {
-        LeaseFence fence = database.raiser.fencesOf(List.of(lease)).get(0);
+        LeaseFence fence = raiser.fencesOf(List.of(lease)).get(0);
         String before = fences.get(fence);
         if (before != null
                 && !transaction.isReadOnly()
@@ -265,7 +268,7 @@ public final class TransactionFence {
             return false;
         }
         if (fences.remove(fence) != null && fence.hasCommitted) {
-            database.raiser.unlessDown(() -> database.raiser.refresh(List.of(fence)));
+            raiser.unlessDown(() -> raiser.refresh(List.of(fence)));
             if (fence.raisedRow().token() == fence.token()) {
                 ownCommits.put(lease.resource(), fence.raisedRow().usedAt());
             }
@@ -278,12 +281,10 @@ public final class TransactionFence {
         // Another thread has taken over such a lease, and has closed it
         fences.keySet().removeIf(fence -> fence.lease.isReleased() && fence.lease.isAcquiredByCallingThread());
         List<LeaseFence> checked = fences.keySet().stream()
-                .filter(fence -> !isGuardedByOuter(fence))
                 .sorted(Comparator.comparing(fence -> fence.digest))
                 .toList();
-        database.raiser.tryRaise(
-                checked.stream().filter(fence -> fence.raise != null).toList());
-        fences.keySet().forEach(LeaseFence::requireCurrent);
+        raiser.tryRaise(checked.stream().filter(fence -> fence.raise != null).toList());
+        checked.forEach(LeaseFence::requireCurrent);
         if (checked.isEmpty() || connection.isUnused()) {
             return;
         }
@@ -293,21 +294,17 @@ public final class TransactionFence {
             if (access == Access.NONE && !jdbc.url().equals(preparedUrl)) {
                 problems.onLateRouting(checked.get(0).lease);
             }
-            int lowestStrictLevel = jdbc.dialect() instanceof PostgresDialect
-                    ? Connection.TRANSACTION_REPEATABLE_READ
-                    : Connection.TRANSACTION_REPEATABLE_READ + 1;
-            boolean isStrict = !(jdbc.dialect() instanceof MySqlDialect)
-                    && jdbc.ask(open -> IsolationLevels.of(dataSource, open)) >= lowestStrictLevel;
-            FenceRows.split(checked)
-                    .forEach(part -> new TokenCheck(database, transaction, part).run(jdbc, access, isStrict));
+            boolean isStrict =
+                    FenceDialect.of(jdbc.dialect()).isStrict(jdbc.ask(open -> IsolationLevels.of(dataSource, open)));
+            checked.stream()
+                    .collect(Collectors.groupingBy(fence ->
+                            GUARDED.getOrDefault(Token.of(fence), transaction) == transaction ? access : Access.NONE))
+                    .forEach((kind, group) -> FenceRows.split(group)
+                            .forEach(part ->
+                                    new TokenCheck(database, raiser, transaction, part).run(jdbc, kind, isStrict)));
             return access;
         });
         checked.forEach(fence -> fence.hasCommitted = true);
-    }
-
-    private boolean isGuardedByOuter(LeaseFence fence) {
-        return Stream.iterate(transaction.outer(), Objects::nonNull, ThreadTransaction::outer)
-                .anyMatch(outer -> outer.isOpen() && Notes.of(outer).guarded().contains(fence.lease.resource()));
     }
 
     private <T> T call(Function<Session, T> statements) {

@@ -49,7 +49,7 @@ public final class JdbcMethodFencing implements MethodFencing {
         if (fences.threadLeases().isEmpty()) {
             return "only the starter's own DistributedLockManager fences transactions.";
         }
-        return fences.database().findObstacle();
+        return fences.raiser().database.findObstacle();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.coordination.spring.internal.fencing;
 
 import io.coordination.jdbc.internal.fence.FenceDatabase;
+import io.coordination.jdbc.internal.fence.TokenRaiser;
 import io.coordination.jdbc.internal.fence.TransactionFence;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.lock.Lease;
@@ -44,7 +45,7 @@ public final class TransactionFences implements FencingListener, TransactionFenc
     /** The locks for which an annotation switches fencing off. */
     final Set<String> unfencedNames = ConcurrentHashMap.newKeySet();
 
-    private volatile @Nullable FenceDatabase database;
+    private volatile @Nullable TokenRaiser raiser;
     private volatile @Nullable ThreadLeases threadLeases;
 
     /**
@@ -67,11 +68,11 @@ public final class TransactionFences implements FencingListener, TransactionFenc
         return Optional.ofNullable(threadLeases);
     }
 
-    FenceDatabase database() {
-        FenceDatabase known = database;
+    TokenRaiser raiser() {
+        TokenRaiser known = raiser;
         if (known == null) {
-            known = lookup.get();
-            database = known;
+            known = new TokenRaiser(lookup.get());
+            raiser = known;
         }
         return known;
     }
@@ -105,7 +106,7 @@ public final class TransactionFences implements FencingListener, TransactionFenc
     private void raise(List<FenceableLease> fenced) {
         try {
             if (!fenced.isEmpty()) {
-                database().raiser().beforeWork(fenced);
+                raiser().beforeWork(fenced);
             }
         } catch (BeansException startingOrClosing) {
             log.debug(
@@ -120,7 +121,7 @@ public final class TransactionFences implements FencingListener, TransactionFenc
                 .map(ThreadLeases::list)
                 .orElse(List.of()));
         if (!fenced.isEmpty()) {
-            database().raiser().beforeRead(connection, fenced);
+            raiser().beforeRead(connection, fenced);
         }
     }
 
@@ -147,12 +148,12 @@ public final class TransactionFences implements FencingListener, TransactionFenc
             }
         }
         List<FenceableLease> fenced = fenced(leases);
-        TransactionFence fence = fenced.isEmpty() ? null : TransactionFence.of(database(), transaction, this);
+        TransactionFence fence = fenced.isEmpty() ? null : TransactionFence.of(raiser(), transaction, this);
         if (fence != null) {
             add.accept(fence, fenced);
         } else if (!fenced.isEmpty()
                 && !transaction.isReadOnly()
-                && (transaction.flushesInCommit() || database().isUsedBy(transaction))) {
+                && (transaction.flushesInCommit() || raiser().database.isUsedBy(transaction))) {
             onUnsupported(fenced.get(0));
         } else {
             raise(fenced);
@@ -161,8 +162,8 @@ public final class TransactionFences implements FencingListener, TransactionFenc
 
     @Override
     public void beforeRelease(FenceableLease lease) {
-        ThreadTransaction transaction = database == null ? null : ThreadTransaction.open();
-        TransactionFence fence = transaction == null ? null : TransactionFence.of(database(), transaction, this);
+        ThreadTransaction transaction = raiser == null ? null : ThreadTransaction.open();
+        TransactionFence fence = transaction == null ? null : TransactionFence.of(raiser(), transaction, this);
         try {
             if (fence != null && !fence.tryRemove(lease)) {
                 retainer.accept(lease);

@@ -1,0 +1,126 @@
+package io.coordination.jdbc.internal.dialect;
+
+import io.coordination.jdbc.internal.sql.Sql;
+import java.sql.Connection;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/** The statements and rules of fenced locks that differ between databases. */
+public enum FenceDialect {
+    POSTGRESQL,
+    /** Also MariaDB. */
+    MYSQL,
+    /** Has no advisory locks. Only H2 has the table. */
+    OTHER;
+
+    public static FenceDialect of(Dialect dialect) {
+        return dialect instanceof PostgresDialect ? POSTGRESQL : dialect instanceof MySqlDialect ? MYSQL : OTHER;
+    }
+
+    /** Under {@code SERIALIZABLE}, MariaDB and MySQL have no snapshot. H2 has one for each table. */
+    public boolean hasSnapshot(int isolation) {
+        return this == POSTGRESQL
+                ? isStrict(isolation)
+                : this == MYSQL && isolation == Connection.TRANSACTION_REPEATABLE_READ;
+    }
+
+    /** Whether a transaction cannot change a row that is newer than its snapshot, even with {@link #writePrefix}. */
+    public boolean isStrict(int isolation) {
+        return this == POSTGRESQL
+                ? isolation >= Connection.TRANSACTION_REPEATABLE_READ
+                : this == OTHER && isolation > Connection.TRANSACTION_REPEATABLE_READ;
+    }
+
+    public String writePrefix(JdbcOperations jdbc) {
+        boolean isNeeded = this == MYSQL
+                && !jdbc.queryForList("show variables like 'innodb_snapshot_isolation'")
+                        .isEmpty();
+        return isNeeded ? "/*M! set statement innodb_snapshot_isolation = 0 for */ " : "";
+    }
+
+    /** Returns the statements that begin the transaction of a raise. */
+    public List<String> beginStatements() {
+        return switch (this) {
+            // If a crash loses a token, its check fails
+            case POSTGRESQL ->
+                List.of(
+                        "begin isolation level read committed",
+                        "select set_config('lock_timeout', '50ms', true), set_config('synchronous_commit', 'off', true),"
+                                + " set_config('enable_seqscan', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)");
+            // The new row of an open transaction can be skipped only if it is visible
+            case MYSQL -> List.of("set transaction isolation level read uncommitted", "begin");
+            case OTHER -> List.of("begin");
+        };
+    }
+
+    /**
+     * Returns a statement that raises positive tokens, except where the row or its advisory lock is taken.
+     *
+     * @param names the columns, with the token last
+     * @param rows their values, each followed by the {@link #advisoryKey}
+     * @param usedAt SQL for the minimum of {@code used_at}
+     */
+    public Sql raiseSql(String table, List<String> names, List<List<Object>> rows, String usedAt) {
+        String columns = String.join(", ", names);
+        String assignments =
+                " token = greatest(%1$s.token, %2$s.token), used_at = greatest(coalesce(%1$s.used_at, 0), %3$s)"
+                        .formatted(this == MYSQL ? table : "fence", this == POSTGRESQL ? "excluded" : "asked", usedAt);
+        String target = " (" + columns + ", used_at) ";
+        String select = target + "select " + columns + ", " + usedAt + " from (";
+        String isFree = " where token > 0 and ((%1$s for update skip locked) is not null or (%1$s) is null)"
+                .formatted("select 1 from " + table + " found where found.id = asked.id");
+        String row = this == MYSQL
+                ? "select ? as " + String.join(", ? as ", names) + ", ? as advisory_key"
+                : "(" + "cast(? as varchar), ".repeat(names.size() - 1) + "cast(? as bigint), cast(? as varchar))";
+        return switch (this) {
+            case POSTGRESQL ->
+                new Sql("insert into " + table + " as fence" + select)
+                        .add(new PostgresDialect().insertRows(rows))
+                        .add(") as asked(" + columns + ", advisory_key)" + isFree)
+                        .add(" and pg_try_advisory_xact_lock(advisory_key) on conflict (id) do update set"
+                                + assignments);
+            case MYSQL ->
+                new Sql("insert into " + table + select)
+                        .addEach(rows, " union all ", values -> new Sql(row, values.toArray()))
+                        .add(") asked" + isFree + " and is_free_lock(advisory_key) on duplicate key update"
+                                + assignments);
+            case OTHER ->
+                new Sql("merge into " + table + " as fence using (values ")
+                        .addEach(rows, ", ", values -> new Sql(row, values.toArray()))
+                        .add(") as asked(" + columns
+                                + ", advisory_key) on fence.id = asked.id when matched then update set")
+                        .add(assignments + " when not matched and asked.token > 0 then insert" + target)
+                        .add("values (asked." + String.join(", asked.", names) + ", " + usedAt + ")");
+        };
+    }
+
+    public boolean hasAdvisoryLocks() {
+        return this != OTHER;
+    }
+
+    /** @param digest 64 hexadecimal digits */
+    public Object advisoryKey(String digest) {
+        return this == POSTGRESQL ? HexFormat.fromHexDigitsToLong(digest, 0, 16) : digest;
+    }
+
+    /** Returns a query that takes an advisory lock, releases it, and tells whether that has worked. */
+    public Sql passAdvisoryLock(String digest) {
+        String query = this == POSTGRESQL
+                ? "select case when pg_try_advisory_lock(?) then pg_advisory_unlock(?) else false end"
+                : "select if(get_lock(?, 1), release_lock(?), 0)";
+        return new Sql(query, advisoryKey(digest), advisoryKey(digest));
+    }
+
+    public Sql takeAdvisoryLock(String digest) {
+        return new Sql(
+                this == POSTGRESQL ? "select pg_try_advisory_xact_lock_shared(?)" : "select get_lock(?, 1)",
+                advisoryKey(digest));
+    }
+
+    /** Returns a statement whose parameter is the digest, or null if the end of the transaction releases the lock. */
+    public @Nullable String releaseAdvisoryLock() {
+        return this == MYSQL ? "select release_lock(?)" : null;
+    }
+}
