@@ -110,7 +110,7 @@ public final class JdbcFencingGuard implements Fence {
      *     missing
      */
     public void check(Resource resource, FencingToken token) {
-        if (TransactionFence.isNewerThanSnapshot(resource, token)) {
+        if (TransactionFence.snapshotFor(resource, token) == TransactionFence.Snapshot.COMPARED) {
             // The statement would conflict with the lock's own raise of this token, which the commit checks
             return;
         }

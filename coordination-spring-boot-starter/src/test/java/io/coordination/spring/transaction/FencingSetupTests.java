@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -209,18 +210,19 @@ class FencingSetupTests {
         }
     }
 
-    @Test
-    void lockInAnotherStoreWorksWhileTheDatabaseIsDown() {
+    @ParameterizedTest
+    @CsvSource({"allow_connections false, allow_connections true", "set default_transaction_read_only = on, reset all"})
+    void lockInAnotherStoreWorksDuringAFailover(String failure, String repair) {
         DataSource database = Server.POSTGRESQL.createDatabase();
         JdbcTemplate admin = new JdbcTemplate(Server.POSTGRESQL.createDatabase());
         String name = new JdbcTemplate(database).queryForObject("select current_database()", String.class);
         try (Shop shop =
                 new Shop(database, database, Access.JDBC, List.of(Accounts.class), "coordination.store=local")) {
-            admin.execute("alter database " + name + " allow_connections false");
+            admin.execute("alter database " + name + " " + failure);
             admin.queryForList("select pg_terminate_backend(pid, 10000) from pg_stat_activity where datname = ?", name);
 
             shop.locked(Resource.named("outage"), () -> {
-                admin.execute("alter database " + name + " allow_connections true");
+                admin.execute("alter database " + name + " " + repair);
                 assertThat(fencedNames(shop)).isEmpty();
                 shop.inTransaction(() -> assertThat(fencedNames(shop)).containsExactly("outage"));
             });

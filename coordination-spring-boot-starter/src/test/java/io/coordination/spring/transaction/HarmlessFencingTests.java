@@ -203,6 +203,9 @@ class HarmlessFencingTests {
     @ExtendWith(OutputCaptureExtension.class)
     void refusalOfAnOldSnapshotIsAnnouncedAndAnsweredWithAConflict(CapturedOutput output) {
         TransactionTemplate snapshot = shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+        snapshot.executeWithoutResult(status -> shop.bean(Announced.class).run());
+        assertThat(output.getAll()).doesNotContain("Announced.run");
+
         snapshot.executeWithoutResult(status -> {
             shop.jdbc.queryForList("select * from account");
             shop.bean(Announced.class).run();

@@ -75,6 +75,7 @@ public final class FenceDatabase implements AutoCloseable {
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final AtomicBoolean isDown = new AtomicBoolean();
     private volatile @Nullable Setup latest;
+    private volatile boolean hasRaised;
 
     /** By physical connection, because tenants may share a URL but not their privileges. */
     private final Map<Connection, Access> accesses = Collections.synchronizedMap(new WeakHashMap<>());
@@ -139,14 +140,15 @@ public final class FenceDatabase implements AutoCloseable {
                 if (rows != null && rows.hasUsedAt()) {
                     rows.probeRaise(jdbc);
                     canRaise = true;
+                    hasRaised = true;
                 } else if (rows != null) {
                     problem = "The table " + table.name()
                             + " lacks the column used_at, so its rows are never deleted. Run the starter's scripts for release 0.4.";
                 }
             } catch (DataAccessException failure) {
-                if (SqlErrors.isTableUnusable(failure) || SqlErrors.isReadOnly(failure)) {
-                    rows = null;
-                } else if (!SqlErrors.isUnsupported(failure)) {
+                // A failover or a rotated user must not select the fallback
+                boolean isLasting = !hasRaised && (SqlErrors.isUnsupported(failure) || SqlErrors.isReadOnly(failure));
+                if (!isLasting && !SqlErrors.isMissingTable(failure)) {
                     throw failure;
                 }
                 problem = String.valueOf(tables.translateFailure(tables.explain(jdbc, failure), "")

@@ -14,15 +14,14 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.Resource;
 import io.coordination.lock.internal.FenceableLease;
+import java.sql.Connection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -45,6 +44,14 @@ public final class TransactionFence {
 
     /** The transactions in which the guard has locked a row. Others under the same lease must not wait for them. */
     private static final Map<Token, ThreadTransaction> GUARDED = new ConcurrentHashMap<>();
+
+    public enum Snapshot {
+        /** There was none before the lease, although the statements of fencing may suggest otherwise. */
+        CURRENT,
+        /** It may be older, so the call is refused whenever another holder has committed since. */
+        COMPARED,
+        UNKNOWN
+    }
 
     /** Receives the leases whose transactions are not fenced, or not fully. */
     public interface Problems {
@@ -90,14 +97,16 @@ public final class TransactionFence {
                         raiser.database, unused -> new TransactionFence(raiser, transaction, source, problems));
     }
 
-    /** Whether the thread's transaction is fenced by this token, and may have taken its snapshot before. */
-    public static boolean isNewerThanSnapshot(Resource resource, FencingToken token) {
+    /** Returns how the snapshot of the thread's transaction relates to a lease that has joined it. */
+    public static Snapshot snapshotFor(Resource resource, FencingToken token) {
         ThreadTransaction transaction = ThreadTransaction.open();
-        return transaction != null && newerThanSnapshot(transaction).contains(new Token(resource, token));
+        return transaction == null
+                ? Snapshot.UNKNOWN
+                : snapshots(transaction).getOrDefault(new Token(resource, token), Snapshot.UNKNOWN);
     }
 
-    private static Set<Token> newerThanSnapshot(ThreadTransaction transaction) {
-        return transaction.attribute(Token.class, unused -> new HashSet<>());
+    private static Map<Token, Snapshot> snapshots(ThreadTransaction transaction) {
+        return transaction.attribute(Snapshot.class, unused -> new HashMap<>());
     }
 
     /** Notes that the guard has locked the row until the thread's transaction ends. */
@@ -118,7 +127,7 @@ public final class TransactionFence {
         }
     }
 
-    /** Makes the commit fail if the database rolls back on its own. That would have to take a lazy connection. */
+    /** Makes the commit fail if the database rolls back on its own. Leaves an unused lazy connection alone. */
     public void watch() {
         if (!connection.isUnused()) {
             transaction.watch();
@@ -130,22 +139,21 @@ public final class TransactionFence {
         List<LeaseFence> added = raiser.fencesOf(leases).stream()
                 .filter(fence -> !fences.containsKey(fence))
                 .toList();
-        boolean hasSnapshot =
-                !added.isEmpty() && !transaction.isReadOnly() && !connection.isUnused() && call(this::mayHaveSnapshot);
+        int isolation = added.isEmpty() || connection.isUnused()
+                ? Connection.TRANSACTION_NONE
+                : call(jdbc -> jdbc.ask(open -> IsolationLevels.ofExistingSnapshot(dataSource, open)));
         if (added.isEmpty() || !prepare(added)) {
             return List.of();
         }
-        if (hasSnapshot) {
+        if (isolation == Connection.TRANSACTION_NONE) {
+            added.forEach(fence -> snapshots(transaction).put(Token.of(fence), Snapshot.CURRENT));
+        } else if (!transaction.isReadOnly()
+                && FenceDialect.of(call(Session::dialect)).hasSnapshot(isolation)) {
             requireCurrentSnapshot(
                     added.stream().filter(fence -> !fence.lease.isPermit()).toList());
         }
         add(added);
         return added.stream().map(fence -> fence.lease).toList();
-    }
-
-    private boolean mayHaveSnapshot(Session jdbc) {
-        int level = jdbc.ask(open -> IsolationLevels.ofExistingSnapshot(dataSource, open));
-        return FenceDialect.of(jdbc.dialect()).hasSnapshot(level);
     }
 
     /** Runs the first step of fencing. Returns false if the transaction cannot be fenced. */
@@ -234,7 +242,7 @@ public final class TransactionFence {
                 transaction.beforeCommit(() -> compare(rows, recentlyUsed));
             }
         }
-        added.forEach(fence -> newerThanSnapshot(transaction).add(Token.of(fence)));
+        added.forEach(fence -> snapshots(transaction).put(Token.of(fence), Snapshot.COMPARED));
     }
 
     private void compare(FenceRows rows, Map<LeaseFence, FenceRow> raised) {

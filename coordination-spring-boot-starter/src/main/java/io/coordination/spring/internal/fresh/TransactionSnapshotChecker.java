@@ -44,8 +44,11 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
      * lease.
      */
     boolean check(Object source, Connection connection, Lease lease) {
+        TransactionFence.Snapshot fenced = TransactionFence.snapshotFor(lease.resource(), lease.token());
         try {
-            if (TransactionConnection.isUnusedLazyProxy(connection) || connection.getAutoCommit()) {
+            if (TransactionConnection.isUnusedLazyProxy(connection)
+                    || connection.getAutoCommit()
+                    || fenced == TransactionFence.Snapshot.CURRENT) {
                 return false;
             }
             int isolation = IsolationLevels.ofExistingSnapshot(source, connection);
@@ -53,9 +56,7 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
                 return false;
             }
             warnings.report(
-                    TransactionFence.isNewerThanSnapshot(lease.resource(), lease.token())
-                            ? StaleRead.FENCED_SNAPSHOT
-                            : StaleRead.SNAPSHOT,
+                    fenced == TransactionFence.Snapshot.COMPARED ? StaleRead.FENCED_SNAPSHOT : StaleRead.SNAPSHOT,
                     lease,
                     isolation == Connection.TRANSACTION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE READ");
         } catch (SQLException failure) {
