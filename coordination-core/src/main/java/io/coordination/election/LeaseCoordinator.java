@@ -5,6 +5,8 @@ import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Member;
+import io.coordination.election.internal.LeaderCalls;
+import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Observers;
@@ -26,10 +28,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** An {@link InstanceCoordinator} that implements leadership with the leases of a lock manager. */
-final class LeaseCoordinator implements InstanceCoordinator {
+final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
 
     /** How long {@link #close} waits beyond the longest stop timeout of the groups. */
     private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(2);
@@ -106,14 +109,20 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 groups.values().stream().map(member -> member.status(now)).toList());
     }
 
-    @SuppressWarnings("try") // The LeaseFrame is not referenced in the try block
     @Override
     public <T extends @Nullable Object, X extends Exception> T callAsLeader(String group, LeaderBody<T, X> body)
             throws InterruptedException, X {
+        return callAsLeader(group, Leadership::lease, body);
+    }
+
+    @SuppressWarnings("try") // The LeaseFrame is not referenced in the try block
+    @Override
+    public <T extends @Nullable Object, X extends Exception> T callAsLeader(
+            String group, Function<Leadership, Lease> lease, LeaderBody<T, X> body) throws InterruptedException, X {
         RunningBody running = new RunningBody();
         LeaderWork work = new LeaderWork(running::interrupt, running::isExiting);
         LeaderTerm term = enter(group, work);
-        try (LeaseFrame frame = term.lease().enter()) {
+        try (LeaseFrame frame = lease.apply(term).enter()) {
             return body.run(term);
         } finally {
             running.leave();

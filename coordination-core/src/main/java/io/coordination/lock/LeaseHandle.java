@@ -51,7 +51,7 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
     private final @Nullable Boolean isViewFenced;
 
     /** Used only by the thread of the transaction that keeps this handle. */
-    boolean isRetained;
+    private boolean isRetained;
 
     /** A stale value makes no difference, as each thread only compares it with itself. */
     private @Nullable Thread closedBy;
@@ -160,6 +160,11 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
     @Override
     public void markRetained() {
         isRetained = true;
+    }
+
+    @Override
+    public boolean isRetained() {
+        return isRetained;
     }
 
     @Override

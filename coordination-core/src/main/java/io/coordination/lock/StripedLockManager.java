@@ -212,8 +212,7 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(
-                acquireAsync(resource, options), lease -> body.apply(LeaseHandle.notifyWorkListeners(lease)));
+        return AsyncCall.run(acquireAsync(resource, options), lease -> frames.startAsyncBody(lease, body));
     }
 
     @Override
@@ -230,7 +229,7 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAllAsync(
             LockSet locks, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(acquireAllAsync(locks), lease -> body.apply(LeaseHandle.notifyWorkListeners(lease)));
+        return AsyncCall.run(acquireAllAsync(locks), lease -> frames.startAsyncBody(lease, body));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * within it, the thread may re-enter that lease.
  */
 final class ThreadFrames implements FencingListener.ThreadLeases {
-
-    /** Without a limit, a bulk job that begins a transaction for each of its locks would take quadratic time. */
-    private static final int MAX_LISTED_RETAINED_LEASES = 10;
 
     private final ThreadLocal<FrameStack> stacks = ThreadLocal.withInitial(FrameStack::new);
 
@@ -50,6 +48,8 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
 
         int framelessAfterLastCleanup;
 
+        final List<LeaseHandle> ofAsyncBodies = new ArrayList<>(0);
+
         void removeEndedFrameless() {
             frameless.removeIf(lease -> lease.isClosed() || !lease.grant().isFrameless);
             framelessAfterLastCleanup = frameless.size();
@@ -73,7 +73,7 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
     Lease innermost() {
         Frame innermost = stacks.get().innermost;
         for (Frame frame = innermost; frame != null; frame = frame.outer) {
-            if (!frame.lease.isRetained) {
+            if (!frame.lease.isRetained()) {
                 return frame.current;
             }
         }
@@ -104,10 +104,22 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
         frames.frameless.add(lease);
     }
 
+    /** Lists the lease while a body starts its asynchronous work. Unlike a frame, this allows no re-entry. */
+    <T> T startAsyncBody(Lease lease, Function<? super Lease, T> body) {
+        List<LeaseHandle> listed = stacks.get().ofAsyncBodies;
+        int outerCount = listed.size();
+        LeaseHandle.forEach(lease, listed::add);
+        try {
+            return body.apply(LeaseHandle.notifyWorkListeners(lease));
+        } finally {
+            listed.subList(outerCount, listed.size()).clear();
+        }
+    }
+
     @Override
     public List<FenceableLease> list() {
         FrameStack frames = stacks.get();
-        if (frames.innermost == null && frames.frameless.isEmpty()) {
+        if (frames.innermost == null && frames.frameless.isEmpty() && frames.ofAsyncBodies.isEmpty()) {
             return List.of();
         }
         frames.removeEndedFrameless();
@@ -115,13 +127,14 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
         Map<Resource, FenceableLease> retained = new LinkedHashMap<>();
         for (Frame frame = frames.innermost; frame != null; frame = frame.outer) {
             if (frame.lease.isInUseByCallingThread()) {
-                (frame.lease.isRetained ? retained : leases).putIfAbsent(frame.lease.resource(), frame.lease);
+                (frame.lease.isRetained() ? retained : leases).putIfAbsent(frame.lease.resource(), frame.lease);
             }
         }
         frames.frameless.forEach(lease -> leases.putIfAbsent(lease.resource(), lease));
-        if (retained.size() <= MAX_LISTED_RETAINED_LEASES) {
-            retained.forEach(leases::putIfAbsent);
-        }
+        frames.ofAsyncBodies.stream()
+                .filter(LeaseHandle::isInUseByCallingThread)
+                .forEach(lease -> leases.putIfAbsent(lease.resource(), lease));
+        retained.forEach(leases::putIfAbsent);
         return List.copyOf(leases.values());
     }
 

@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.dialect.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Consumer;
@@ -41,7 +42,8 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     /** @param onFallback receives the reason when the data source itself is used for the first time */
     public DedicatedConnections(DataSource applicationDataSource, LockTable table, Consumer<String> onFallback) {
         this.applicationDataSource = applicationDataSource;
-        this.connections = new OwnConnections(applicationDataSource, table.name(), dialect -> null, onFallback);
+        this.connections =
+                new OwnConnections(applicationDataSource, table.name(), Dialect::idleTransactionTimeout, onFallback);
     }
 
     public OwnConnections connections() {

@@ -5,6 +5,7 @@ import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.lock.FailureIsolation;
 import io.coordination.jdbc.internal.lock.LeaseProtocol;
 import io.coordination.jdbc.internal.lock.LockRows;
@@ -71,6 +72,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     private final FailureIsolation failureIsolation;
     private final RequestDeadline deadline;
+    private final GrantRaiser raiser;
     private final AtomicReference<@Nullable LeaseProtocol> protocol = new AtomicReference<>();
     private volatile boolean isDurable;
 
@@ -81,6 +83,22 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @param wakeUps notifies waiters of a release, or {@code null} if waiters must poll
      */
     public JdbcLeaseStore(DataSource dataSource, LockTable table, Duration timeout, @Nullable SharedWakeUps wakeUps) {
+        this(dataSource, table, timeout, wakeUps, new GrantRaiser());
+    }
+
+    /**
+     * Creates a store whose grants also raise the tokens of fenced locks.
+     *
+     * @hidden
+     */
+    @Internal
+    public JdbcLeaseStore(
+            DataSource dataSource,
+            LockTable table,
+            Duration timeout,
+            @Nullable SharedWakeUps wakeUps,
+            GrantRaiser raiser) {
+        this.raiser = raiser;
         this.tables = new TableSet(Feature.LOCK, table.name());
         this.database = tables.in(dataSource, timeout);
         this.table = table;
@@ -287,7 +305,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     private LeaseProtocol protocol(Session jdbc) {
         if (protocol.get() == null) {
             LockRows rows = new LockRows(jdbc, table, encryption == null ? "" : LeaseRow.DECRYPTION_MARKER, deadline);
-            protocol.compareAndSet(null, new LeaseProtocol(rows, wakeUps));
+            protocol.compareAndSet(null, new LeaseProtocol(rows, wakeUps, raiser));
         }
         return Objects.requireNonNull(protocol.get());
     }

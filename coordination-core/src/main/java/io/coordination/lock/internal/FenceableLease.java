@@ -29,6 +29,8 @@ public interface FenceableLease extends Lease {
     /** Declares that the work under this handle is done, and that only a transaction keeps it open. */
     void markRetained();
 
+    boolean isRetained();
+
     /** Returns the part of the caller's maximum wait that the acquisition has not used. */
     Duration unusedWait();
 

@@ -4,6 +4,8 @@ import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.jdbc.internal.fence.FenceDatabase;
 import io.coordination.jdbc.internal.fence.FenceWaits;
+import io.coordination.jdbc.internal.fence.GrantRaiser;
+import io.coordination.jdbc.internal.fence.TokenRaiser;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
@@ -109,10 +111,15 @@ public final class JdbcFencingAutoConfiguration {
     }
 
     @Bean
+    GrantRaiser coordinationGrantRaiser() {
+        return new GrantRaiser();
+    }
+
+    @Bean
     TransactionFences coordinationTransactionFences(
-            ObjectProvider<FenceDatabase> database, CoordinationProperties properties) {
+            ObjectProvider<FenceDatabase> database, GrantRaiser grants, CoordinationProperties properties) {
         return new TransactionFences(
-                database::getObject,
+                () -> new TokenRaiser(database.getObject(), grants),
                 new ThreadBoundTransaction()::adoptSecondHandle,
                 properties.locks().fenced());
     }

@@ -12,6 +12,7 @@ import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.PostgresWakeUps;
 import io.coordination.jdbc.TableMailbox;
+import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.job.JobStore;
@@ -188,10 +189,15 @@ public final class JdbcLocksAutoConfiguration {
             DataSources databases,
             LockConnections connections,
             JdbcWakeUps wakeUps,
+            ObjectProvider<GrantRaiser> raiser,
             ObjectProvider<NodeIdClaim> claims) {
         LockTable table = databases.lockTable();
-        JdbcLeaseStore store =
-                new JdbcLeaseStore(connections.dataSource(), table, DataSources.DATABASE_TIMEOUT, wakeUps.shared());
+        JdbcLeaseStore store = new JdbcLeaseStore(
+                connections.dataSource(),
+                table,
+                DataSources.DATABASE_TIMEOUT,
+                wakeUps.shared(),
+                raiser.getIfAvailable(GrantRaiser::new));
         TableInitializer initializer = databases.initializer(databases.lockDataSource());
         claims.ifAvailable(claim -> claim.failure().ifPresent(initializer::onFailure));
         // The lease store that wraps this one reports an outage

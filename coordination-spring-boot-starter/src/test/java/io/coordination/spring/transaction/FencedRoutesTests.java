@@ -20,6 +20,7 @@ import jakarta.servlet.ServletRequestEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -102,6 +103,21 @@ class FencedRoutesTests {
     void leaderIsFencedUnlessItsAnnotationSaysOtherwise() {
         assertThat(isFenced(shop, shop.bean(Work.class)::asLeader)).isTrue();
         assertThat(isFenced(shop, shop.bean(Work.class)::asUnfencedLeader)).isFalse();
+        assertThat(isFenced(
+                        shop,
+                        work -> shop.inTransaction(() -> shop.bean(Work.class).asUnfencedLeader(work))))
+                .isFalse();
+    }
+
+    @Test
+    void bodyOfAnAsynchronousCallIsFenced() {
+        CompletableFuture<Boolean> result = shop.bean(DistributedLockManager.class)
+                .callAsync(
+                        Resource.named("async"),
+                        LockOptions.defaults().withFenced(true),
+                        lease -> CompletableFuture.completedFuture(isFenced(shop, Runnable::run)));
+
+        assertThat(result.join()).isTrue();
     }
 
     @Test

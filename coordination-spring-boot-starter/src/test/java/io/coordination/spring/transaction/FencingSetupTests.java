@@ -15,6 +15,7 @@ import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.jdbc.internal.fence.FenceDatabase;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
@@ -34,13 +35,16 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 
 /** Tests fenced locks in applications with other defaults, pools, tables and methods. */
@@ -96,7 +100,7 @@ class FencingSetupTests {
     @StoreSource(
             value = {"POSTGRESQL", "MARIADB", "MYSQL"},
             embeddedOnly = "POSTGRESQL")
-    void tableOfTheLastReleaseStillFences(Server server) {
+    void tableOfTheLastReleaseStillFences(Server server) throws InterruptedException {
         DataSource database = server.createDatabase();
         Shop.start(database, Access.JDBC, List.of()).close();
         new JdbcTemplate(database).execute("alter table coordination_fence drop column used_at");
@@ -113,6 +117,12 @@ class FencingSetupTests {
 
             assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> deposit(shop, id));
             assertThat(shop.committedBalance(id)).isOne();
+
+            DistributedLockManager locks = shop.bean(DistributedLockManager.class);
+            try (Lease lost = locks.acquire(Resource.of("account", Long.toString(id)))) {
+                locks.revoke(lost.resource());
+                assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> shop.inTransaction(() -> {}));
+            }
         }
     }
 
@@ -226,6 +236,49 @@ class FencingSetupTests {
                 assertThat(fencedNames(shop)).isEmpty();
                 shop.inTransaction(() -> assertThat(fencedNames(shop)).containsExactly("outage"));
             });
+        }
+    }
+
+    @Test
+    void commitBetweenAReadAndALateRaiseIsNoticed() {
+        DataSource database = Server.POSTGRESQL.createDatabase();
+        try (Shop shop = Shop.start(database, Access.JDBC, List.of(Accounts.class), "coordination.store=local")) {
+            long id = shop.createAccount();
+            deposit(shop, id);
+            shop.outside.execute(
+                    "create function fail() returns trigger language plpgsql as 'begin raise exception ''down''; end'");
+            shop.outside.execute("create trigger outage before insert on coordination_fence execute function fail()");
+            TransactionTemplate read = shop.transaction(TransactionDefinition.ISOLATION_DEFAULT);
+            read.setReadOnly(true);
+
+            shop.locked(Resource.of("account", Long.toString(id)), () -> {
+                read.execute(status -> shop.jdbc.queryForList("select * from account"));
+                // The delayed commit of the earlier holder
+                shop.outside.update("update coordination_fence set used_at = used_at + 1");
+                shop.outside.execute("drop trigger outage on coordination_fence");
+
+                assertThatExceptionOfType(ConcurrencyFailureException.class)
+                        .isThrownBy(() -> shop.inTransaction(() -> {}));
+                deposit(shop, id);
+            });
+
+            assertThat(shop.committedBalance(id)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void fallbackForAnUnknownDataSourceIsReportedOnce(CapturedOutput output) {
+        DataSource database = Server.POSTGRESQL.createDatabase();
+        try (Shop shop = new Shop(
+                ObservedDataSource.hide(database),
+                database,
+                Access.JDBC,
+                List.of(Accounts.class),
+                "coordination.store=local")) {
+            deposit(shop, shop.createAccount());
+
+            assertThat(output.getAll()).containsOnlyOnce("cannot open a connection of its own");
         }
     }
 

@@ -136,7 +136,8 @@ class HarmlessFencingTests {
     }
 
     @Test
-    void transactionsBetweenManyLocksDoNotCheckThemAll() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void transactionsBetweenManyLocksDoNotCheckThemAll(CapturedOutput output) {
         TransactionTemplate inner = shop.transaction(TransactionDefinition.ISOLATION_DEFAULT);
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         AtomicInteger checkedRows = new AtomicInteger();
@@ -149,6 +150,7 @@ class HarmlessFencingTests {
         observed.listener.remove();
 
         assertThat(checkedRows).hasValueBetween(80, 160);
+        assertThat(output.getAll()).containsOnlyOnce("acquire it there again");
     }
 
     @Test

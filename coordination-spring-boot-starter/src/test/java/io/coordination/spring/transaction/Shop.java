@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.mariadb.jdbc.MariaDbDataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -25,6 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -108,7 +110,14 @@ final class Shop implements AutoCloseable {
 
     static HikariDataSource pool(DataSource database) {
         HikariDataSource pool = new HikariDataSource();
-        pool.setDataSource(database);
+        // Only with a URL can the starter's own connections to MariaDB and MySQL send several statements at once
+        if (database instanceof MariaDbDataSource mariaDb) {
+            pool.setJdbcUrl(mariaDb.getUrl());
+        } else if (database instanceof DriverManagerDataSource driver && driver.getUsername() == null) {
+            pool.setJdbcUrl(driver.getUrl());
+        } else {
+            pool.setDataSource(database);
+        }
         pool.setMinimumIdle(0);
         return pool;
     }

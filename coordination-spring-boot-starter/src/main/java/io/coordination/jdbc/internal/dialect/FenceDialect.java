@@ -41,14 +41,19 @@ public enum FenceDialect {
     }
 
     /** Returns the statements that begin the transaction of a raise. */
-    public List<String> beginStatements() {
+    public List<String> beginStatements(Dialect.Commit commit) {
         return switch (this) {
-            // If a crash loses a token, its check fails
+            // Planning would take longer than running. PostgreSQL 11 has no plan_cache_mode.
             case POSTGRESQL ->
                 List.of(
                         "begin isolation level read committed",
-                        "select set_config('lock_timeout', '50ms', true), set_config('synchronous_commit', 'off', true),"
-                                + " set_config('enable_seqscan', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)");
+                        "select set_config('lock_timeout', '50ms', true), set_config('enable_seqscan', 'off', true),"
+                                + " set_config('idle_in_transaction_session_timeout', '5s', true),"
+                                + " case when current_setting('plan_cache_mode', true) is not null"
+                                + " then set_config('plan_cache_mode', 'force_generic_plan', true) end"
+                                + (commit == Dialect.Commit.DURABLE
+                                        ? ""
+                                        : ", set_config('synchronous_commit', 'off', true)"));
             // The new row of an open transaction can be skipped only if it is visible
             case MYSQL -> List.of("set transaction isolation level read uncommitted", "begin");
             case OTHER -> List.of("begin");
@@ -60,17 +65,23 @@ public enum FenceDialect {
      *
      * @param names the columns, with the token last
      * @param rows their values, each followed by the {@link #advisoryKey}
+     * @param token SQL for the token of the row {@code asked}
      * @param usedAt SQL for the minimum of {@code used_at}
      */
-    public Sql raiseSql(String table, List<String> names, List<List<Object>> rows, String usedAt) {
+    public Sql raiseSql(String table, List<String> names, List<List<Object>> rows, String token, String usedAt) {
         String columns = String.join(", ", names);
-        String assignments =
-                " token = greatest(%1$s.token, %2$s.token), used_at = greatest(coalesce(%1$s.used_at, 0), %3$s)"
-                        .formatted(this == MYSQL ? table : "fence", this == POSTGRESQL ? "excluded" : "asked", usedAt);
+        String assignments = " token = greatest(%1$s.token, %2$s), used_at = greatest(coalesce(%1$s.used_at, 0), %3$s)"
+                .formatted(
+                        this == MYSQL ? table : "fence",
+                        this == POSTGRESQL ? "excluded.token" : this == MYSQL ? "values(token)" : token,
+                        usedAt);
         String target = " (" + columns + ", used_at) ";
-        String select = target + "select " + columns + ", " + usedAt + " from (";
-        String isFree = " where token > 0 and ((%1$s for update skip locked) is not null or (%1$s) is null)"
-                .formatted("select 1 from " + table + " found where found.id = asked.id");
+        String values =
+                "asked." + String.join(", asked.", names.subList(0, names.size() - 1)) + ", " + token + ", " + usedAt;
+        String select = target + "select " + values + " from (";
+        // Only a case fixes the order, so that nothing is locked for a row without a token
+        String isFree = " where case when %2$s > 0 then ((%1$s for update skip locked) is not null or (%1$s) is null)"
+                .formatted("select 1 from " + table + " found where found.id = asked.id", token);
         String row = this == MYSQL
                 ? "select ? as " + String.join(", ? as ", names) + ", ? as advisory_key"
                 : "(" + "cast(? as varchar), ".repeat(names.size() - 1) + "cast(? as bigint), cast(? as varchar))";
@@ -79,20 +90,20 @@ public enum FenceDialect {
                 new Sql("insert into " + table + " as fence" + select)
                         .add(new PostgresDialect().insertRows(rows))
                         .add(") as asked(" + columns + ", advisory_key)" + isFree)
-                        .add(" and pg_try_advisory_xact_lock(advisory_key) on conflict (id) do update set"
+                        .add(" and pg_try_advisory_xact_lock(advisory_key) end on conflict (id) do update set"
                                 + assignments);
             case MYSQL ->
                 new Sql("insert into " + table + select)
-                        .addEach(rows, " union all ", values -> new Sql(row, values.toArray()))
-                        .add(") asked" + isFree + " and is_free_lock(advisory_key) on duplicate key update"
+                        .addEach(rows, " union all ", each -> new Sql(row, each.toArray()))
+                        .add(") asked" + isFree + " and is_free_lock(advisory_key) end on duplicate key update"
                                 + assignments);
             case OTHER ->
                 new Sql("merge into " + table + " as fence using (values ")
-                        .addEach(rows, ", ", values -> new Sql(row, values.toArray()))
+                        .addEach(rows, ", ", each -> new Sql(row, each.toArray()))
                         .add(") as asked(" + columns
                                 + ", advisory_key) on fence.id = asked.id when matched then update set")
                         .add(assignments + " when not matched and asked.token > 0 then insert" + target)
-                        .add("values (asked." + String.join(", asked.", names) + ", " + usedAt + ")");
+                        .add("values (" + values + ")");
         };
     }
 

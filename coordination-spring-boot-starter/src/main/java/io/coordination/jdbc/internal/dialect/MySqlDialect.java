@@ -190,13 +190,8 @@ record MySqlDialect() implements Dialect {
 
     @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        boolean isSingleClaim = claims.size() == 1;
-        String row =
-                "(" + rules.row("?, ?, ?, ?, ?, ?", isSingleClaim ? "last_insert_id(" + now() + ")" : now(), "?") + ")";
-        Sql upsert = new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
-                .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
-                .add(" on duplicate key update " + UPSERT_ASSIGNMENTS);
-        if (isSingleClaim) {
+        Sql upsert = takeSql(rules, claims, claims.size() == 1 ? "last_insert_id(" + now() + ")" : now());
+        if (claims.size() == 1) {
             Claim claim = claims.get(0);
             long tokenBase = executeForLastInsertId(jdbc, upsert.add(RETURN_TOKEN_SUFFIX));
             if (tokenBase != 0) {
@@ -206,10 +201,24 @@ record MySqlDialect() implements Dialect {
         } else {
             jdbc.update(upsert.text(), upsert.values());
         }
-        Sql select = new Sql(
-                        "select " + LeaseRow.columns(now()) + " from " + tableReferenceById(rules.table()) + " where ")
+        return query(jdbc, readTakenSql(rules, claims), LeaseRow::mapRow);
+    }
+
+    @Override
+    public List<Sql> takeStatements(TakeRules rules, List<Claim> claims) {
+        return List.of(takeSql(rules, claims, now()), readTakenSql(rules, claims));
+    }
+
+    private static Sql takeSql(TakeRules rules, List<Claim> claims, String tokenBase) {
+        String row = "(" + rules.row("?, ?, ?, ?, ?, ?", tokenBase, "?") + ")";
+        return new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
+                .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
+                .add(" on duplicate key update " + UPSERT_ASSIGNMENTS);
+    }
+
+    private Sql readTakenSql(TakeRules rules, List<Claim> claims) {
+        return new Sql("select " + LeaseRow.columns(now()) + " from " + tableReferenceById(rules.table()) + " where ")
                 .add(in("id", claims.stream().map(Claim::id).toList()));
-        return query(jdbc, select, LeaseRow::mapRow);
     }
 
     /** Forces the primary index, because a full scan of a small table would wait for every locked row. */

@@ -106,7 +106,16 @@ public record PostgresDialect() implements Dialect {
     @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
         List<LeaseRow> taken = claims.size() == 1 ? takeIfUncontended(jdbc, rules, claims.get(0)) : List.of();
-        return taken.isEmpty() ? takeAll(jdbc, rules, claims) : taken;
+        if (!taken.isEmpty()) {
+            return taken;
+        }
+        Sql upsert = takeAllSql(rules, claims);
+        return jdbc.query(upsert.text(), LeaseRow::mapRow, upsert.values());
+    }
+
+    @Override
+    public List<Sql> takeStatements(TakeRules rules, List<Claim> claims) {
+        return List.of(takeAllSql(rules, claims));
     }
 
     /**
@@ -128,8 +137,8 @@ public record PostgresDialect() implements Dialect {
                 claim.values());
     }
 
-    private List<LeaseRow> takeAll(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        Sql upsert = new Sql(
+    private Sql takeAllSql(TakeRules rules, List<Claim> claims) {
+        return new Sql(
                 "insert into " + rules.table() + " as held " + rules.columns() + " select "
                         + rules.row("id, lock_name, lock_key, owner, ticket, thread", now(), "lease")
                         + " from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as bigint[]), cast(? as text[]),"
@@ -144,7 +153,6 @@ public record PostgresDialect() implements Dialect {
                 claims.stream().mapToLong(Claim::ticket).toArray(),
                 toTextArray(claims, Claim::thread),
                 claims.stream().mapToLong(Claim::lease).toArray());
-        return jdbc.query(upsert.text(), LeaseRow::mapRow, upsert.values());
     }
 
     @Override

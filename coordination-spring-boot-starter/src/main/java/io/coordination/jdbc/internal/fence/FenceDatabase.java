@@ -68,6 +68,7 @@ public final class FenceDatabase implements AutoCloseable {
     private final @Nullable DataSource dataSource;
     private final TableSet tables;
     private final @Nullable OwnConnections connections;
+    private final @Nullable Database outside;
     private final CachedRead<Setup> setup = new CachedRead<>(this::readSetup);
     private final SerialTask recheck =
             SerialTask.standalone("Reading the fence table", "coordination-fences", this::recheck);
@@ -76,6 +77,7 @@ public final class FenceDatabase implements AutoCloseable {
     private final AtomicBoolean isDown = new AtomicBoolean();
     private volatile @Nullable Setup latest;
     private volatile boolean hasRaised;
+    private volatile String connectionProblem = "";
 
     /** By physical connection, because tenants may share a URL but not their privileges. */
     private final Map<Connection, Access> accesses = Collections.synchronizedMap(new WeakHashMap<>());
@@ -101,7 +103,9 @@ public final class FenceDatabase implements AutoCloseable {
                         target,
                         table.name(),
                         Dialect::idleTransactionTimeout,
-                        reason -> log.debug("Fenced locks cannot open a dedicated connection: {}.", reason));
+                        reason ->
+                                connectionProblem = "The starter cannot open a connection of its own: " + reason + ".");
+        this.outside = connections == null ? null : new Database(connections, TIMEOUT, tables);
         this.sweeper = new SerialTask(
                 "Deleting the rows of fenced locks",
                 this::sweep,
@@ -126,7 +130,7 @@ public final class FenceDatabase implements AutoCloseable {
     }
 
     Database outside() {
-        return new Database(Objects.requireNonNull(connections), TIMEOUT, tables);
+        return Objects.requireNonNull(outside);
     }
 
     private Setup readSetup() {
@@ -158,7 +162,7 @@ public final class FenceDatabase implements AutoCloseable {
         });
         Setup former = latest;
         latest = found;
-        if (former == null || !former.login().equals(found.login()) || !Objects.equals(former.rows(), found.rows())) {
+        if (former == null || !Objects.equals(former.rows(), found.rows())) {
             accesses.clear();
         }
         isDown.set(false);
@@ -216,10 +220,9 @@ public final class FenceDatabase implements AutoCloseable {
 
     void warnOfFallback() {
         Setup known = latest;
-        if (known != null && !known.problem().isEmpty() && hasWarned.compareAndSet(false, true)) {
-            log.warn(
-                    "Fenced locks fall back to advisory locks, which protect only reads in transactions. {}",
-                    known.problem());
+        String problem = known == null || known.problem().isEmpty() ? connectionProblem : known.problem();
+        if (!problem.isEmpty() && hasWarned.compareAndSet(false, true)) {
+            log.warn("Fenced locks fall back to advisory locks, which protect only reads in transactions. {}", problem);
         }
     }
 
@@ -243,6 +246,13 @@ public final class FenceDatabase implements AutoCloseable {
         return null;
     }
 
+    /** Returns null unless tokens can be raised on this connection. Needs no other connection. */
+    @Nullable
+    FenceRows raisableRowsOn(Session jdbc) {
+        Setup known = latest;
+        return known != null && !isDown.get() && access(jdbc, known) == Access.DIRECT ? raisableRows() : null;
+    }
+
     /** Whether the data source would give the calling thread a connection of this database's pool. */
     boolean isSelectedBy(DataSource source) {
         Setup known = latest;
@@ -250,20 +260,23 @@ public final class FenceDatabase implements AutoCloseable {
     }
 
     Access access(Session caller) {
-        Connection physical = DriverTransactionStatus.unwrap(caller.connection());
         Setup former = latest;
+        // Behind a data source of an unknown kind, only another login shows that the pool may have been replaced
         if (former != null
                 && !former.origin().isKnown()
-                && !accesses.containsKey(physical)
-                && !former.login().equals(caller.login())) {
-            // Behind a data source of an unknown kind, only this shows that the pool may have been replaced
-            setup.tryGetUnless(any -> true);
+                && !accesses.containsKey(DriverTransactionStatus.unwrap(caller.connection()))
+                && !former.login().equals(caller.login())
+                && setup.tryGetUnless(any -> true) == null
+                && !isRouted()) {
+            throw new PendingLookupException(table.name(), setup);
         }
         lookUp(caller);
         Setup known = latest;
-        if (known == null) {
-            return Access.NONE;
-        }
+        return known == null ? Access.NONE : access(caller, known);
+    }
+
+    private Access access(Session caller, Setup known) {
+        Connection physical = DriverTransactionStatus.unwrap(caller.connection());
         Access access = Objects.requireNonNullElseGet(accesses.get(physical), () -> findAccess(caller, known));
         accesses.put(physical, access);
         return access;

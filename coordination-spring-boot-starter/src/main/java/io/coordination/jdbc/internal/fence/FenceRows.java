@@ -11,14 +11,17 @@ import io.coordination.jdbc.internal.schema.RowSweep;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.lock.FencingToken;
+import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -26,10 +29,18 @@ import org.springframework.dao.DataAccessException;
  * {@code used_at}, which shows a later holder whether its snapshot is too old, and when the row can be deleted.
  *
  * @param table qualified with its schema, so that it is found if a tenant changes the connection's schema
+ * @param location tells the table from one with the same name on another server
  * @param hasUsedAt false if the table has not been updated since release 0.3
  * @param writePrefix lets a statement change a row that is newer than the snapshot of its transaction
  */
-public record FenceRows(String table, String catalog, TableFormat format, boolean hasUsedAt, String writePrefix) {
+public record FenceRows(
+        String table,
+        String catalog,
+        String location,
+        String application,
+        TableFormat format,
+        boolean hasUsedAt,
+        String writePrefix) {
 
     public static final List<String> KEY_COLUMNS = List.of("lock_name", "lock_key");
 
@@ -37,10 +48,12 @@ public record FenceRows(String table, String catalog, TableFormat format, boolea
     private static final long RETENTION_MILLIS = Duration.ofDays(1).toMillis();
 
     static FenceRows of(Session jdbc, FenceTable table) {
-
+        String name = table.name().contains(".") ? table.name() : jdbc.dialect().qualify(jdbc, table.name());
         return new FenceRows(
-                table.name().contains(".") ? table.name() : jdbc.dialect().qualify(jdbc, table.name()),
+                name,
                 jdbc.catalogName(),
+                name + " as " + jdbc.login(),
+                table.application(),
                 TableFormat.of(jdbc, table.name(), table.application()),
                 TableFormat.hasColumn(jdbc, table.name(), "used_at"),
                 FenceDialect.of(jdbc.dialect()).writePrefix(jdbc));
@@ -51,7 +64,7 @@ public record FenceRows(String table, String catalog, TableFormat format, boolea
     }
 
     String id(LeaseFence fence) {
-        return format.id(key(fence.lease.resource()));
+        return format.application().isEmpty() ? format.id(key(fence.lease.resource())) : fence.digest;
     }
 
     private HighWaterMarkUpdate toRow(Resource resource, long token) {
@@ -76,17 +89,17 @@ public record FenceRows(String table, String catalog, TableFormat format, boolea
     /** Returns the rows as the caller's transaction sees them. */
     Function<LeaseFence, FenceRow> read(Session jdbc, List<LeaseFence> fences) {
         Statements statements = new Statements(jdbc);
-        Map<String, FenceRow> rows = read(statements, fences, format.dialect()::usingIndexes);
+        Map<String, FenceRow> rows =
+                read(statements, fences.stream().map(this::id).toList(), format.dialect()::usingIndexes);
         statements.send();
         return fence -> rows.getOrDefault(id(fence), FenceRow.MISSING);
     }
 
     /** Returns the rows by their ids, once the statements are sent. */
-    private Map<String, FenceRow> read(
-            Statements statements, List<LeaseFence> fences, Function<Sql, List<Sql>> withSettings) {
+    private Map<String, FenceRow> read(Statements statements, List<String> ids, Function<Sql, List<Sql>> withSettings) {
         Dialect dialect = format.dialect();
         Sql query = new Sql("select id, token, " + usedAt() + ", " + dialect.now() + " from " + table + " where ")
-                .add(dialect.in("id", fences.stream().map(this::id).toList()));
+                .add(dialect.in("id", ids));
         Map<String, FenceRow> rows = new HashMap<>();
         withSettings
                 .apply(query)
@@ -101,37 +114,48 @@ public record FenceRows(String table, String catalog, TableFormat format, boolea
 
     /** Commits the tokens, except where a commit is in progress, and returns the rows. Each resource may occur once. */
     Map<String, FenceRow> raise(Session jdbc, List<LeaseFence> fences) {
-        return changeOutside(jdbc, statements -> {
-            statements.execute(raiseSql(fences.stream()
-                    .map(fence -> raiseValues(fence.lease.resource(), fence.token(), fence.digest))
-                    .toList()));
-            return read(statements, fences, List::of);
-        });
+        List<List<Object>> rows = fences.stream()
+                .map(fence -> raiseValues(fence.lease.resource(), fence.token()))
+                .toList();
+        return changeOutside(jdbc, statements -> raise(statements, rows, "asked.token"));
     }
 
-    /** Fails if {@link #raise} would, and stores nothing. */
+    /** Adds a raise for the requests that the preceding statements grant. */
+    Map<String, FenceRow> raiseGranted(Statements statements, String lockTable, Collection<LeaseRequest> requests) {
+        // Only the database knows the tokens yet, so the tickets take their place
+        return raise(
+                statements,
+                requests.stream()
+                        .map(request ->
+                                raiseValues(request.resource(), request.ticket().micros()))
+                        .toList(),
+                "(select token_base * " + FencingToken.BLOCK + " from " + lockTable
+                        + " held where held.id = asked.id and held.ticket = asked.token)");
+    }
+
+    /** Fails if a raise would, and stores nothing. */
     void probeRaise(Session jdbc) {
         changeOutside(
-                jdbc,
-                statements ->
-                        statements.count(raiseSql(List.of(raiseValues(Resource.named("probe"), 0, "0".repeat(64))))));
+                jdbc, statements -> raise(statements, List.of(raiseValues(Resource.named("probe"), 0)), "asked.token"));
     }
 
-    private List<Object> raiseValues(Resource resource, long token, String digest) {
-        Object advisoryKey = FenceDialect.of(format.dialect()).advisoryKey(digest);
-        return Stream.concat(toRow(resource, token).values().stream(), Stream.of(advisoryKey))
-                .toList();
+    private Map<String, FenceRow> raise(Statements statements, List<List<Object>> rows, String token) {
+        List<String> columns = toRow(Resource.named("any"), 0).columns();
+        statements.execute(FenceDialect.of(format.dialect())
+                .raiseSql(table, columns, rows, token, nowMillis() + " - " + FenceRow.RAISE_AGE_MILLIS));
+        return read(statements, rows.stream().map(row -> (String) row.get(0)).toList(), List::of);
     }
 
+    private List<Object> raiseValues(Resource resource, long token) {
+        List<Object> values = new ArrayList<>(toRow(resource, token).values());
+        values.add(FenceDialect.of(format.dialect()).advisoryKey(LeaseFence.digest(application, resource)));
+        return values;
+    }
+
+    /** If a crash loses a token, its check fails. */
     private static <T> T changeOutside(Session jdbc, Function<Statements, T> change) {
         return Statements.runInTransaction(
-                jdbc, dialect -> FenceDialect.of(dialect).beginStatements(), change);
-    }
-
-    private Sql raiseSql(List<List<Object>> rows) {
-        List<String> columns = toRow(Resource.named("any"), 0).columns();
-        return FenceDialect.of(format.dialect())
-                .raiseSql(table, columns, rows, nowMillis() + " - " + FenceRow.RAISE_AGE_MILLIS);
+                jdbc, dialect -> FenceDialect.of(dialect).beginStatements(Dialect.Commit.MAY_BE_LOST), change);
     }
 
     /**
@@ -140,8 +164,10 @@ public record FenceRows(String table, String catalog, TableFormat format, boolea
      */
     Sql checkSql(List<LeaseFence> fences) {
         Dialect dialect = format.dialect();
+        List<String> ids = fences.stream().map(this::id).toList();
+        // With an array, PostgreSQL plans each execution again
         return new Sql(updatePrefix() + commitAssignment() + " where ")
-                .add(dialect.in("id", fences.stream().map(this::id).toList()))
+                .add(ids.size() == 1 ? new Sql("id = ?", ids.get(0)) : dialect.in("id", ids))
                 .add(" and token = case id ")
                 .addEach(
                         fences,

@@ -2,6 +2,7 @@ package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.lock.LeaseState;
+import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.lock.internal.FenceableLease;
 import java.time.Duration;
@@ -15,11 +16,10 @@ final class LeaseFence {
     private static final long RAISE_INTERVAL = Duration.ofHours(1).toNanos();
 
     /** @param row has this lease's token, or a higher one */
-    record Raise(String table, FenceRow row, long at) {}
+    record Raise(String location, FenceRow row, long at) {}
 
     final FenceableLease lease;
 
-    /** Names the advisory lock, as in release 0.4. */
     final String digest;
 
     volatile @Nullable Raise raise;
@@ -31,8 +31,12 @@ final class LeaseFence {
 
     LeaseFence(FenceableLease lease, String application) {
         this.lease = lease;
-        this.digest = TableFormat.digest(
-                List.of(application, lease.resource().name(), lease.resource().key()));
+        this.digest = digest(application, lease.resource());
+    }
+
+    /** Returns the name of the advisory lock, as in release 0.4. If the table names applications, it is also the id of the row. */
+    static String digest(String application, Resource resource) {
+        return TableFormat.digest(List.of(application, resource.name(), resource.key()));
     }
 
     long token() {
@@ -44,18 +48,27 @@ final class LeaseFence {
         return known == null ? FenceRow.MISSING : known.row();
     }
 
-    boolean isRaisedIn(String table) {
+    boolean isRaisedIn(String location) {
         Raise known = raise;
-        return known != null && known.table().equals(table) && System.nanoTime() - known.at() < RAISE_INTERVAL;
+        return known != null && known.location().equals(location) && System.nanoTime() - known.at() < RAISE_INTERVAL;
     }
 
-    /** Throws if the lease is known to have ended. */
+    /** Throws if the lease is known to have ended, or if another holder has committed between its first read and a late raise. */
     void requireCurrent() {
         if (raisedRow().token() > token()) {
             throw toStaleException();
         }
         if (lease.state() == LeaseState.LOST) {
             lease.ensureHeld();
+        }
+        FenceRow seen = firstSeen;
+        if (seen != null && raise != null) {
+            firstSeen = null;
+            if (!hasCommitted
+                    && raisedRow().usedAt() != seen.usedAt()
+                    && raisedRow().mayHaveCommitWithin(Duration.ZERO)) {
+                throw new StaleSnapshotException(lease.resource());
+            }
         }
     }
 

@@ -36,12 +36,14 @@ public final class TokenRaiser {
     private static final Duration MIN_WAIT = Duration.ofMillis(500);
 
     public final FenceDatabase database;
+    private final GrantRaiser grants;
     private final RequestBatcher<List<LeaseFence>, Boolean> firstAttempts;
 
     /** Separate, because not every database can skip every locked row. */
     private final RequestBatcher<List<LeaseFence>, Boolean> retries;
 
-    public TokenRaiser(FenceDatabase database) {
+    public TokenRaiser(FenceDatabase database, GrantRaiser grants) {
+        this.grants = grants;
         this.database = database;
         Executor workers = Workers.onDemand("coordination-fences");
         this.firstAttempts = new RequestBatcher<>(workers, BATCH_SIZE, this::raiseBatch);
@@ -50,7 +52,7 @@ public final class TokenRaiser {
 
     List<LeaseFence> fencesOf(List<FenceableLease> leases) {
         return leases.stream()
-                .map(lease -> lease.fenceState(() -> new LeaseFence(lease, database.table.application())))
+                .map(lease -> lease.fenceState(() -> grants.createFence(lease, database)))
                 .toList();
     }
 
@@ -105,7 +107,7 @@ public final class TokenRaiser {
     List<LeaseFence> unraised(List<LeaseFence> fences) {
         FenceRows rows = database.rows();
         return fences.stream()
-                .filter(fence -> rows == null || !fence.isRaisedIn(rows.table()))
+                .filter(fence -> rows == null || !fence.isRaisedIn(rows.location()))
                 .toList();
     }
 
@@ -163,7 +165,7 @@ public final class TokenRaiser {
                 if (row.token() < fence.token()) {
                     isComplete = false;
                 } else {
-                    fence.raise = new LeaseFence.Raise(rows.table(), row, System.nanoTime());
+                    fence.raise = new LeaseFence.Raise(rows.location(), row, System.nanoTime());
                 }
             }
             return isComplete;

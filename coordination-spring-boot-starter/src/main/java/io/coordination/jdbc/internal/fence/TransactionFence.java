@@ -200,16 +200,28 @@ public final class TransactionFence {
 
     private void add(List<LeaseFence> added) {
         if (!transaction.isReadOnly()) {
-            // The row of a lost lease tells whether it already has a successor
-            raiser.unlessDown(() -> raiser.refresh(added.stream()
+            added.stream()
                     .filter(fence -> fence.lease.state() == LeaseState.LOST)
-                    .toList()));
+                    .findFirst()
+                    .ifPresent(this::requireNoSuccessor);
             added.forEach(LeaseFence::requireCurrent);
         }
         added.forEach(fence -> fences.put(fence, UNKNOWN_WRITES));
         if (!isCheckScheduled && !transaction.isReadOnly()) {
             isCheckScheduled = true;
             transaction.beforeCommit(this::check);
+        }
+    }
+
+    /** A lost lease fails either way, but programs that use the guard expect the exception for a stale token. */
+    private void requireNoSuccessor(LeaseFence lost) {
+        raiser.unlessDown(() -> raiser.refresh(List.of(lost)));
+        FenceRows rows = database.rows();
+        if (lost.raise == null
+                && rows != null
+                && call(jdbc -> access(jdbc) != Access.NONE
+                        && rows.read(jdbc, List.of(lost)).apply(lost).token() > lost.token())) {
+            throw lost.toStaleException();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.lock;
 
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.lock.WaiterRows.Waiter;
 import io.coordination.jdbc.internal.sql.Claim;
 import io.coordination.jdbc.internal.sql.LeaseRow;
@@ -36,6 +37,7 @@ public final class LeaseProtocol {
     private static final int HAND_OVER_ATTEMPTS = 10;
 
     private final LockRows rows;
+    private final GrantRaiser raiser;
     private final WaiterRows waiters;
     private final boolean wakeUpsReachAllInstances;
     private final BooleanSupplier receivesWaiterNotifications;
@@ -51,7 +53,8 @@ public final class LeaseProtocol {
     private final Map<Waiter, String> notifiedHolders = new ConcurrentHashMap<>();
 
     /** @param wakeUps null if wake-ups are not available */
-    public LeaseProtocol(LockRows rows, @Nullable SharedWakeUps wakeUps) {
+    public LeaseProtocol(LockRows rows, @Nullable SharedWakeUps wakeUps, GrantRaiser raiser) {
+        this.raiser = raiser;
         this.rows = rows;
         this.waiters = new WaiterRows(rows);
         this.wakeUpsReachAllInstances = wakeUps != null && wakeUps.reachesAll();
@@ -64,7 +67,7 @@ public final class LeaseProtocol {
 
     public List<AcquireAnswer> acquire(Session jdbc, List<LeaseRequest> requests, Set<WakeUp> wakeUps) {
         List<Claim> claims = requests.stream().map(rows::claim).toList();
-        Map<String, LeaseRow> rowsById = rows.tryAcquire(jdbc, claims);
+        Map<String, LeaseRow> rowsById = rows.tryAcquire(jdbc, requests, claims, raiser);
         List<AcquireAnswer> responses = new ArrayList<>();
         List<Waiter> toEnqueue = new ArrayList<>();
         List<Waiter> toDequeue = new ArrayList<>();

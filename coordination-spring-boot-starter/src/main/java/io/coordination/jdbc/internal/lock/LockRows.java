@@ -4,6 +4,7 @@ import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.Claim;
 import io.coordination.jdbc.internal.sql.FoundPermit;
@@ -97,6 +98,13 @@ public final class LockRows {
                 jdbc,
                 rules,
                 claims.stream().sorted(Comparator.comparing(Claim::id)).toList()));
+    }
+
+    /** Also raises the tokens of fenced locks where possible. Each request has its claim at the same index. */
+    Map<String, LeaseRow> tryAcquire(
+            Session jdbc, List<LeaseRequest> requests, List<Claim> claims, GrantRaiser raiser) {
+        List<LeaseRow> taken = raiser.tryTake(jdbc, rules, requests, claims);
+        return taken == null ? tryAcquire(jdbc, claims) : rowsById(taken);
     }
 
     /** See {@link Dialect#searchPermits}. */

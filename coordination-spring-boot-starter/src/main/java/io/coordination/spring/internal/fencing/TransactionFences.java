@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.fencing;
 
-import io.coordination.jdbc.internal.fence.FenceDatabase;
 import io.coordination.jdbc.internal.fence.TokenRaiser;
 import io.coordination.jdbc.internal.fence.TransactionFence;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
@@ -27,6 +26,9 @@ public final class TransactionFences implements FencingListener, TransactionFenc
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
     private static final int MAX_WARNINGS = 1_000;
 
+    /** Without a limit, a bulk job that begins a transaction for each of its locks would take quadratic time. */
+    private static final int MAX_RETAINED_LEASES = 10;
+
     /** How the next lease that a transaction's thread acquires is used. */
     enum Use {
         /** It may be released before the commit. */
@@ -37,7 +39,7 @@ public final class TransactionFences implements FencingListener, TransactionFenc
         OUTSIDE
     }
 
-    private final Supplier<FenceDatabase> lookup;
+    private final Supplier<TokenRaiser> lookup;
     private final Consumer<Lease> retainer;
     private final boolean isDefault;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
@@ -52,7 +54,7 @@ public final class TransactionFences implements FencingListener, TransactionFenc
      * @param retainer keeps a lease until the thread's transaction has ended
      * @param isDefault whether all locks are fenced, in which case an unsupported database is no error
      */
-    public TransactionFences(Supplier<FenceDatabase> lookup, Consumer<Lease> retainer, boolean isDefault) {
+    public TransactionFences(Supplier<TokenRaiser> lookup, Consumer<Lease> retainer, boolean isDefault) {
         this.lookup = lookup;
         this.retainer = retainer;
         this.isDefault = isDefault;
@@ -71,7 +73,7 @@ public final class TransactionFences implements FencingListener, TransactionFenc
     TokenRaiser raiser() {
         TokenRaiser known = raiser;
         if (known == null) {
-            known = new TokenRaiser(lookup.get());
+            known = lookup.get();
             raiser = known;
         }
         return known;
@@ -82,7 +84,21 @@ public final class TransactionFences implements FencingListener, TransactionFenc
     }
 
     void afterBegin(ThreadTransaction transaction) {
-        fence(transaction, threadLeases().map(ThreadLeases::list).orElse(List.of()), TransactionFence::beginUnder);
+        List<FenceableLease> leases = threadLeases().map(ThreadLeases::list).orElse(List.of());
+        List<FenceableLease> retained = leases.size() <= MAX_RETAINED_LEASES
+                ? List.of()
+                : fenced(leases).stream().filter(FenceableLease::isRetained).toList();
+        if (retained.size() > MAX_RETAINED_LEASES) {
+            leases = leases.stream().filter(lease -> !lease.isRetained()).toList();
+            if (!transaction.isReadOnly()) {
+                warnOnce(
+                        retained.get(0),
+                        "does not fence a new transaction, because its method has returned, and an outer transaction keeps more than "
+                                + MAX_RETAINED_LEASES
+                                + " such locks. If the new transaction needs the lock, acquire it there again.");
+            }
+        }
+        fence(transaction, leases, TransactionFence::beginUnder);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.coordination.process;
 
 import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.process.Line.Kind;
@@ -39,7 +40,7 @@ record LeaseSession(Reporter reporter, Ledger ledger, Lease lease, long requeste
             reporter.report(Kind.ACCEPTED, lease, startedAt, details);
         } catch (StaleTokenException stale) {
             reporter.report(Kind.REJECTED, lease, startedAt, details);
-        } catch (DataAccessException | TransactionException failure) {
+        } catch (DataAccessException | TransactionException | LeaseLostException failure) {
             reporter.report(Kind.FAILED, lease, startedAt, String.valueOf(failure.getMessage()));
         }
     }

@@ -3,10 +3,11 @@ package io.coordination.spring.method.internal.lock;
 import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.LeaderOnly.Elsewhere;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.election.LeaderBody;
 import io.coordination.election.Leadership;
 import io.coordination.election.NotLeaderException;
+import io.coordination.election.internal.LeaderCalls;
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.spring.method.internal.advice.MethodCall;
 import io.coordination.spring.method.internal.declaration.AnnotationAttributes;
@@ -42,17 +43,14 @@ public record LeaderMethod(
     public MethodCall wrap(MethodCall inner) {
         return invocation -> {
             AtomicBoolean started = new AtomicBoolean();
+            LeaderBody<@Nullable Object, Exception> body = leadership -> {
+                started.set(true);
+                return inner.call(invocation);
+            };
             try {
-                return coordinator.get().<@Nullable Object, Exception>callAsLeader(group, leadership -> {
-                    started.set(true);
-                    LeaseFrame frame =
-                            fenced == null ? () -> {} : leaseOf(leadership).enter();
-                    try {
-                        return inner.call(invocation);
-                    } finally {
-                        frame.leave();
-                    }
-                });
+                return coordinator.get() instanceof LeaderCalls own
+                        ? own.callAsLeader(group, this::leaseOf, body)
+                        : coordinator.get().callAsLeader(group, body);
             } catch (NotLeaderException notLeader) {
                 if (started.get() || elsewhere == Elsewhere.FAIL) {
                     throw notLeader;

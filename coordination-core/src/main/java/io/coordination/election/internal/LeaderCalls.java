@@ -1,0 +1,15 @@
+package io.coordination.election.internal;
+
+import io.coordination.election.LeaderBody;
+import io.coordination.election.Leadership;
+import io.coordination.lock.Lease;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Lets an annotation choose the lease that the default coordinator enters. */
+public interface LeaderCalls {
+
+    /** @param lease returns the lease of the term, or a view of it with its own setting for fencing */
+    <T extends @Nullable Object, X extends Exception> T callAsLeader(
+            String group, Function<Leadership, Lease> lease, LeaderBody<T, X> body) throws InterruptedException, X;
+}

@@ -1,0 +1,118 @@
+package io.coordination.jdbc.internal.fence;
+
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Statements;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.FenceDialect;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.sql.Claim;
+import io.coordination.jdbc.internal.sql.LeaseRow;
+import io.coordination.jdbc.internal.sql.TakeRules;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.Resource;
+import io.coordination.lock.internal.FenceableLease;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * Raises tokens in the round trip and the commit of their grant, if the locks are in the database of the fence table. A
+ * store does not see the options of a caller, so this applies to locks whose last lease was fenced. {@link TokenRaiser}
+ * raises each token that is missed here. Thread-safe.
+ */
+public final class GrantRaiser {
+
+    private static final int MAX_ENTRIES = 10_000;
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
+
+    private final Set<String> fencedNames = ConcurrentHashMap.newKeySet();
+    private final Map<Resource, LeaseFence.Raise> raises = new ConcurrentHashMap<>();
+    private volatile @Nullable FenceDatabase database;
+    private volatile long pausedUntil = System.nanoTime();
+
+    /** Returns the state for a new fenced lease, with the raise of its grant if there was one. */
+    LeaseFence createFence(FenceableLease lease, FenceDatabase target) {
+        LeaseFence fence = new LeaseFence(lease, target.table.application());
+        database = target;
+        LeaseFence.Raise raise = raises.remove(lease.resource());
+        if (raise != null && raise.row().token() == fence.token()) {
+            fence.raise = raise;
+        } else if (!lease.isPermit()) {
+            clearIfFull();
+            fencedNames.add(lease.resource().name());
+        }
+        return fence;
+    }
+
+    private void clearIfFull() {
+        if (fencedNames.size() + raises.size() >= MAX_ENTRIES) {
+            fencedNames.clear();
+            raises.clear();
+        }
+    }
+
+    /** Tries to acquire the locks, and returns their rows. Returns null if the caller must do that without a raise. */
+    public @Nullable List<LeaseRow> tryTake(
+            Session jdbc, TakeRules rules, List<LeaseRequest> requests, List<Claim> claims) {
+        Map<String, LeaseRequest> fenced = new TreeMap<>();
+        for (int i = 0; i < requests.size(); i++) {
+            if (fencedNames.contains(requests.get(i).resource().name())) {
+                fenced.put(claims.get(i).id(), requests.get(i));
+            }
+        }
+        FenceDatabase target = database;
+        if (target == null || fenced.isEmpty() || System.nanoTime() - pausedUntil < 0) {
+            return null;
+        }
+        try {
+            // Between two round trips, a paused process would keep the rows of its locks
+            FenceRows rows = jdbc.dialect().canSendTogether(jdbc) ? target.raisableRowsOn(jdbc) : null;
+            return rows == null ? null : take(jdbc, rules, claims, rows, fenced);
+        } catch (DataAccessException failure) {
+            pausedUntil = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
+            if (SqlErrors.isConnectionFailure(failure)) {
+                throw failure;
+            }
+            LoggerFactory.getLogger("io.coordination.lock").debug("A grant is repeated without its raise", failure);
+            return null;
+        }
+    }
+
+    private List<LeaseRow> take(
+            Session jdbc, TakeRules rules, List<Claim> claims, FenceRows rows, Map<String, LeaseRequest> fenced) {
+        List<LeaseRow> taken = new ArrayList<>();
+        List<Claim> sorted =
+                claims.stream().sorted(Comparator.comparing(Claim::id)).toList();
+        Map<String, FenceRow> raised = Statements.runInTransaction(
+                jdbc, dialect -> FenceDialect.of(dialect).beginStatements(Dialect.Commit.DURABLE), statements -> {
+                    jdbc.dialect()
+                            .takeStatements(rules, sorted)
+                            .forEach(sql ->
+                                    statements.query(sql, (row, index) -> taken.add(LeaseRow.mapRow(row, index))));
+                    return rows.raiseGranted(statements, rules.table(), fenced.values());
+                });
+        clearIfFull();
+        for (LeaseRow lock : taken) {
+            LeaseRequest request = fenced.get(lock.id());
+            FenceRow row = raised.get(lock.id());
+
+            if (request != null
+                    && row != null
+                    && LeaseRow.timeMicros(lock.owner()) == request.ticket().micros()
+                    && raises.put(request.resource(), new LeaseFence.Raise(rows.location(), row, System.nanoTime()))
+                            != null) {
+                // The previous lease has not used its raise
+                fencedNames.remove(request.resource().name());
+            }
+        }
+        return taken;
+    }
+}
