@@ -24,7 +24,9 @@ import io.coordination.spring.transaction.Shop.Access;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -266,19 +268,31 @@ class FencingSetupTests {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @StoreSource(
+            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+            embeddedOnly = "POSTGRESQL")
     @ExtendWith(OutputCaptureExtension.class)
-    void fallbackForAnUnknownDataSourceIsReportedOnce(CapturedOutput output) {
-        DataSource database = Server.POSTGRESQL.createDatabase();
-        try (Shop shop = new Shop(
-                ObservedDataSource.hide(database),
-                database,
-                Access.JDBC,
-                List.of(Accounts.class),
-                "coordination.store=local")) {
-            deposit(shop, shop.createAccount());
+    void fallbackIsReportedOnceAndChecksManyKeysAtOnce(Server server, CapturedOutput output)
+            throws InterruptedException {
+        DataSource database = server.createDatabase();
+        ObservedDataSource unknown = new ObservedDataSource(ObservedDataSource.hide(database));
+        List<Resource> keys = IntStream.range(0, 510)
+                .mapToObj(key -> Resource.of("many", Integer.toString(key)))
+                .toList();
+        try (Shop shop = new Shop(unknown, database, Access.JDBC, List.of(), "coordination.store=local");
+                Lease lease = shop.bean(DistributedLockManager.class).acquireAll(keys)) {
+            shop.inTransaction(lease::ensureHeld);
+            AtomicInteger statements = new AtomicInteger();
+            unknown.listener.set(sql -> statements.incrementAndGet());
 
+            shop.inTransaction(lease::ensureHeld);
+
+            assertThat(statements).hasValueBetween(6, 20);
             assertThat(output.getAll()).containsOnlyOnce("cannot open a connection of its own");
+            shop.outside.update("update coordination_fence set token = token + 1 where lock_key = '7'");
+            assertThatExceptionOfType(StaleTokenException.class)
+                    .isThrownBy(() -> shop.inTransaction(lease::ensureHeld));
         }
     }
 

@@ -116,22 +116,25 @@ public enum FenceDialect {
         return this == POSTGRESQL ? HexFormat.fromHexDigitsToLong(digest, 0, 16) : digest;
     }
 
-    /** Returns a query that takes an advisory lock, releases it, and tells whether that has worked. */
+    /** Returns a condition that takes an advisory lock, releases it, and tells whether that has worked. */
     public Sql passAdvisoryLock(String digest) {
-        String query = this == POSTGRESQL
-                ? "select case when pg_try_advisory_lock(?) then pg_advisory_unlock(?) else false end"
-                : "select if(get_lock(?, 1), release_lock(?), 0)";
-        return new Sql(query, advisoryKey(digest), advisoryKey(digest));
+        String condition = this == POSTGRESQL
+                ? "case when pg_try_advisory_lock(?) then pg_advisory_unlock(?) else false end"
+                : "if(get_lock(?, 1), release_lock(?), 0)";
+        return new Sql(condition, advisoryKey(digest), advisoryKey(digest));
     }
 
+    /** Returns a condition that may be repeated, and still needs only one release. */
     public Sql takeAdvisoryLock(String digest) {
-        return new Sql(
-                this == POSTGRESQL ? "select pg_try_advisory_xact_lock_shared(?)" : "select get_lock(?, 1)",
-                advisoryKey(digest));
+        return this == POSTGRESQL
+                ? new Sql("pg_try_advisory_xact_lock_shared(?)", advisoryKey(digest))
+                : new Sql("if(is_used_lock(?) = connection_id(), 1, get_lock(?, 1))", digest, digest);
     }
 
-    /** Returns a statement whose parameter is the digest, or null if the end of the transaction releases the lock. */
-    public @Nullable String releaseAdvisoryLock() {
-        return this == MYSQL ? "select release_lock(?)" : null;
+    /** Returns null if the end of the transaction releases the locks. */
+    public @Nullable Sql releaseAdvisoryLocks(List<String> digests) {
+        return this == MYSQL
+                ? new Sql("select ").addEach(digests, ", ", digest -> new Sql("release_lock(?)", digest))
+                : null;
     }
 }

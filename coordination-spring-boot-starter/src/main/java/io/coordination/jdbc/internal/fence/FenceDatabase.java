@@ -305,8 +305,8 @@ public final class FenceDatabase implements AutoCloseable {
         }
         if (isDown.compareAndSet(false, true)) {
             log.warn(
-                    "A fencing token could not be stored in the table {}. Until that works again, each transaction stores"
-                            + " its token when it begins, and earlier reads are not protected: {}",
+                    "A fencing token could not be stored in the table {}. Until that works again, each read-write"
+                            + " transaction stores its token, and earlier reads may not be protected: {}",
                     table.name(),
                     failure.toString());
         }

@@ -6,6 +6,7 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.lock.internal.FenceableLease;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ final class LeaseFence {
 
     /** Keeps the row of a long lease from being deleted. */
     private static final long RAISE_INTERVAL = Duration.ofHours(1).toNanos();
+
+    /** Even a caller that does not wait for its lock outlasts a short commit. */
+    private static final Duration MIN_WAIT = Duration.ofMillis(500);
 
     /** @param row has this lease's token, or a higher one */
     record Raise(String location, FenceRow row, long at) {}
@@ -41,6 +45,11 @@ final class LeaseFence {
 
     long token() {
         return lease.token().value();
+    }
+
+    /** Returns how long to wait for the commit of an earlier holder. */
+    Duration maxWait() {
+        return Collections.max(List.of(lease.unusedWait(), MIN_WAIT));
     }
 
     FenceRow raisedRow() {

@@ -30,7 +30,7 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
         }
         // H2 would roll back the whole transaction
         boolean mayTry = !isStrict || jdbc.dialect().abortsAfterFailure();
-        if (rows != null && isDirect && mayTry && tryInSavepoint(jdbc, () -> check(jdbc, rows))) {
+        if (rows != null && isDirect && mayTry && tryInSavepoint(jdbc, () -> check(jdbc, rows, fences))) {
             return;
         }
         database.warnOfFallback();
@@ -39,7 +39,7 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
             raiser.unlessDown(() -> raiser.refresh(fences));
         } else if (!isRaised) {
             tryInSavepoint(jdbc, () -> store(jdbc, rows, isStrict));
-        } else if (isDirect || !mayTry || !tryInSavepoint(jdbc, () -> check(jdbc, rows))) {
+        } else if (isDirect || !mayTry || !tryInSavepoint(jdbc, () -> check(jdbc, rows, fences))) {
             checkOutside(rows);
         }
         fences.forEach(LeaseFence::requireCurrent);
@@ -47,13 +47,13 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
 
     private void checkWithCommit(Session jdbc, FenceRows rows) {
         CallersTransaction.changeLast(transaction, jdbc, rows.checkSql(fences), fences.size(), this::refuse, () -> {
-            if (!Database.callOnCallers(jdbc.connection(), last -> check(last, rows))) {
+            if (!Database.callOnCallers(jdbc.connection(), last -> check(last, rows, fences))) {
                 throw refuse();
             }
         });
     }
 
-    private boolean check(Session jdbc, FenceRows rows) {
+    private static boolean check(Session jdbc, FenceRows rows, List<LeaseFence> fences) {
         jdbc.dialect().limitLockWait(jdbc);
         Statements statements = new Statements(jdbc);
         List<AtomicInteger> counts = jdbc.dialect().usingIndexes(rows.checkSql(fences)).stream()
@@ -103,8 +103,12 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
     }
 
     private boolean store(Session jdbc, FenceRows rows, boolean isStrict) {
+        List<LeaseFence> known = fences.stream()
+                .filter(fence -> fence.hasCommitted && !fence.lease.isPermit())
+                .toList();
+        boolean isKnownChecked = isStrict || (!known.isEmpty() && rows.hasUsedAt() && check(jdbc, rows, known));
         for (LeaseFence fence : fences) {
-            if (fence.lease.isPermit() || (isStrict && fence.hasCommitted)) {
+            if (fence.lease.isPermit() || (isKnownChecked && known.contains(fence))) {
                 continue;
             }
             FenceRow seen = Objects.requireNonNullElseGet(

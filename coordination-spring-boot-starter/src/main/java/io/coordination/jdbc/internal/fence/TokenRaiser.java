@@ -10,8 +10,6 @@ import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.runtime.Workers;
 import java.sql.Connection;
-import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +29,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class TokenRaiser {
 
     private static final int BATCH_SIZE = 200;
-
-    /** Even a caller that does not wait for its lock outlasts a short statement on the row. */
-    private static final Duration MIN_WAIT = Duration.ofMillis(500);
 
     public final FenceDatabase database;
     private final GrantRaiser grants;
@@ -113,10 +108,10 @@ public final class TokenRaiser {
 
     private void raise(List<LeaseFence> fences) {
         if (!attempt(firstAttempts, unraised(fences))) {
-            FenceableLease blocked = unraised(fences).stream().findFirst().orElse(fences.get(0)).lease;
-            Duration maxWait = Collections.max(List.of(blocked.unusedWait(), MIN_WAIT));
-            if (!database.waits.poll(blocked.resource(), maxWait, () -> attempt(retries, unraised(fences)))) {
-                throw blocked.toBusyException(FenceWaits.ADVICE);
+            LeaseFence blocked = unraised(fences).stream().findFirst().orElse(fences.get(0));
+            if (!database.waits.poll(
+                    blocked.lease.resource(), blocked.maxWait(), () -> attempt(retries, unraised(fences)))) {
+                throw blocked.lease.toBusyException(FenceWaits.ADVICE);
             }
         }
     }
