@@ -18,7 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** If the locks are in the database of the fence table, a grant raises its token. No thread enters an asynchronous lease, so nothing else would. */
 @Tag("integration")
@@ -41,6 +43,30 @@ class RaiseWithGrantTests {
             shop.locked(seat(0), () -> {});
             shop.outside.execute("alter table coordination_fence rename to moved");
             request(shop, 0).join().closeAndWait();
+        }
+    }
+
+    @Test
+    void senderThatPausesBeforeTheRaiseKeepsNoRowLocked() {
+        PGSimpleDataSource database = (PGSimpleDataSource) Server.POSTGRESQL.createDatabase();
+        database.setSocketFactory(PausingSockets.class.getName());
+        database.setPrepareThreshold(0);
+        try (Shop shop = Shop.start(database, Access.JDBC, List.of())) {
+            shop.locked(seat(0), () -> {});
+            CompletableFuture<Boolean> resume = PausingSockets.pauseBefore("advisory_key");
+
+            CompletableFuture<Lease> request = request(shop, 0);
+
+            try {
+                Shop.await(() -> resume.getNumberOfDependents() > 0
+                        && shop.hasRow(
+                                "coordination_lock where lock_key = '0' and owner <> '' for update skip locked"));
+            } finally {
+                resume.complete(true);
+            }
+            try (Lease lease = request.join()) {
+                assertThat(isRaised(shop, lease)).isTrue();
+            }
         }
     }
 

@@ -61,6 +61,19 @@ public enum FenceDialect {
     }
 
     /**
+     * Whether the server runs each statement of a round trip as soon as it arrives. No timeout applies while it waits for
+     * the next one, so only a commit may follow a write. Otherwise, a sender that pauses would keep its rows locked.
+     */
+    public boolean runsPartialRequests() {
+        return this == POSTGRESQL;
+    }
+
+    /** Returns statements that make a change, and yield these columns of its rows. */
+    public List<Sql> withResult(Sql change, String columns, Sql query) {
+        return runsPartialRequests() ? List.of(change.add(" returning " + columns)) : List.of(change, query);
+    }
+
+    /**
      * Returns a statement that raises positive tokens, except where the row or its advisory lock is taken.
      *
      * @param names the columns, with the token last

@@ -71,6 +71,10 @@ public record FenceRows(
         return format.toUpdate(table, KEY_COLUMNS, key(resource), "token", token, "<=");
     }
 
+    private FenceDialect fenceDialect() {
+        return FenceDialect.of(format.dialect());
+    }
+
     private String nowMillis() {
         return "(" + format.dialect().now() + " / 1000)";
     }
@@ -89,26 +93,35 @@ public record FenceRows(
     /** Returns the rows as the caller's transaction sees them. */
     Function<LeaseFence, FenceRow> read(Session jdbc, List<LeaseFence> fences) {
         Statements statements = new Statements(jdbc);
-        Map<String, FenceRow> rows =
-                read(statements, fences.stream().map(this::id).toList(), format.dialect()::usingIndexes);
+        Map<String, FenceRow> rows = collect(statements, format.dialect().usingIndexes(readSql(ids(fences))));
         statements.send();
         return fence -> rows.getOrDefault(id(fence), FenceRow.MISSING);
     }
 
-    /** Returns the rows by their ids, once the statements are sent. */
-    private Map<String, FenceRow> read(Statements statements, List<String> ids, Function<Sql, List<Sql>> withSettings) {
-        Dialect dialect = format.dialect();
-        Sql query = new Sql("select id, token, " + usedAt() + ", " + dialect.now() + " from " + table + " where ")
-                .add(dialect.in("id", ids));
+    private List<String> ids(List<LeaseFence> fences) {
+        return fences.stream().map(this::id).toList();
+    }
+
+    private String columns() {
+        return "id, token, " + usedAt() + ", " + format.dialect().now();
+    }
+
+    private Sql readSql(List<String> ids) {
+        return new Sql("select " + columns() + " from " + table + " where ")
+                .add(format.dialect().in("id", ids));
+    }
+
+    /** Returns the last result for each id, once the statements are sent. */
+    private static Map<String, FenceRow> collect(Statements statements, List<Sql> queries) {
         Map<String, FenceRow> rows = new HashMap<>();
-        withSettings
-                .apply(query)
-                .forEach(sql -> statements.query(sql, (row, index) -> {
-                    rows.put(
-                            row.getString(1),
-                            new FenceRow(row.getLong(2), row.getLong(3), row.getLong(4) / 1000 - row.getLong(3)));
-                    return index;
-                }));
+        for (Sql sql : queries) {
+            statements.query(sql, (row, index) -> {
+                rows.put(
+                        row.getString(1),
+                        new FenceRow(row.getLong(2), row.getLong(3), row.getLong(4) / 1000 - row.getLong(3)));
+                return index;
+            });
+        }
         return rows;
     }
 
@@ -117,38 +130,45 @@ public record FenceRows(
         List<List<Object>> rows = fences.stream()
                 .map(fence -> raiseValues(fence.lease.resource(), fence.token()))
                 .toList();
-        return changeOutside(jdbc, statements -> raise(statements, rows, "asked.token"));
+        List<Sql> queries = new ArrayList<>(raiseSql(rows, "asked.token"));
+        if (fenceDialect().runsPartialRequests()) {
+            // The raise does not return the rows that it skips
+            queries.add(0, readSql(ids(fences)));
+        }
+        return changeOutside(jdbc, statements -> collect(statements, queries));
     }
 
     /** Adds a raise for the requests that the preceding statements grant. */
     Map<String, FenceRow> raiseGranted(Statements statements, String lockTable, Collection<LeaseRequest> requests) {
+        if (fenceDialect().runsPartialRequests()) {
+            statements.execute(new Sql("commit"));
+            fenceDialect().beginStatements(Dialect.Commit.MAY_BE_LOST).forEach(sql -> statements.execute(new Sql(sql)));
+        }
         // Only the database knows the tokens yet, so the tickets take their place
-        return raise(
-                statements,
-                requests.stream()
-                        .map(request ->
-                                raiseValues(request.resource(), request.ticket().micros()))
-                        .toList(),
-                "(select token_base * " + FencingToken.BLOCK + " from " + lockTable
-                        + " held where held.id = asked.id and held.ticket = asked.token)");
+        List<List<Object>> rows = requests.stream()
+                .map(request -> raiseValues(request.resource(), request.ticket().micros()))
+                .toList();
+        String token = "(select token_base * " + FencingToken.BLOCK + " from " + lockTable
+                + " held where held.id = asked.id and held.ticket = asked.token)";
+        return collect(statements, raiseSql(rows, token));
     }
 
     /** Fails if a raise would, and stores nothing. */
     void probeRaise(Session jdbc) {
-        changeOutside(
-                jdbc, statements -> raise(statements, List.of(raiseValues(Resource.named("probe"), 0)), "asked.token"));
+        List<Sql> queries = raiseSql(List.of(raiseValues(Resource.named("probe"), 0)), "asked.token");
+        changeOutside(jdbc, statements -> collect(statements, queries));
     }
 
-    private Map<String, FenceRow> raise(Statements statements, List<List<Object>> rows, String token) {
-        List<String> columns = toRow(Resource.named("any"), 0).columns();
-        statements.execute(FenceDialect.of(format.dialect())
-                .raiseSql(table, columns, rows, token, nowMillis() + " - " + FenceRow.RAISE_AGE_MILLIS));
-        return read(statements, rows.stream().map(row -> (String) row.get(0)).toList(), List::of);
+    private List<Sql> raiseSql(List<List<Object>> rows, String token) {
+        List<String> names = toRow(Resource.named("any"), 0).columns();
+        Sql raise = fenceDialect().raiseSql(table, names, rows, token, nowMillis() + " - " + FenceRow.RAISE_AGE_MILLIS);
+        List<String> ids = rows.stream().map(row -> (String) row.get(0)).toList();
+        return fenceDialect().withResult(raise, columns(), readSql(ids));
     }
 
     private List<Object> raiseValues(Resource resource, long token) {
         List<Object> values = new ArrayList<>(toRow(resource, token).values());
-        values.add(FenceDialect.of(format.dialect()).advisoryKey(LeaseFence.digest(application, resource)));
+        values.add(fenceDialect().advisoryKey(LeaseFence.digest(application, resource)));
         return values;
     }
 
@@ -164,7 +184,7 @@ public record FenceRows(
      */
     Sql checkSql(List<LeaseFence> fences) {
         Dialect dialect = format.dialect();
-        List<String> ids = fences.stream().map(this::id).toList();
+        List<String> ids = ids(fences);
         // With an array, PostgreSQL plans each execution again
         return new Sql(updatePrefix() + commitAssignment() + " where ")
                 .add(ids.size() == 1 ? new Sql("id = ?", ids.get(0)) : dialect.in("id", ids))

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Raises tokens in the round trip and the commit of their grant, if the locks are in the database of the fence table. A
+ * Raises tokens in the round trip of their grant, if the locks are in the database of the fence table. A
  * store does not see the options of a caller, so this applies to locks whose last lease was fenced. {@link TokenRaiser}
  * raises each token that is missed here. Thread-safe.
  */
