@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.WithLock;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.election.internal.LeaderCalls;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
@@ -31,6 +32,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.SingletonTargetSource;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -128,6 +132,27 @@ class FencedRoutesTests {
                 "coordination.election.groups.fenced.priority=1")) {
             assertThat(isFenced(old, old.bean(Work.class)::asLeader)).isFalse();
             assertThat(isFenced(old, old.bean(Work.class)::asFencedLeader)).isTrue();
+        }
+    }
+
+    static class CoordinatorDecorator implements BeanPostProcessor {
+
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            return bean instanceof InstanceCoordinator
+                    ? ProxyFactory.getProxy(InstanceCoordinator.class, new SingletonTargetSource(bean))
+                    : bean;
+        }
+    }
+
+    @Test
+    void annotationAlsoAppliesWithACoordinatorOfTheApplication() {
+        try (Shop decorated = startLeader("spring.main.sources=" + CoordinatorDecorator.class.getName())) {
+            assertThat(decorated.bean(InstanceCoordinator.class)).isNotInstanceOf(LeaderCalls.class);
+            assertThat(isFenced(decorated, decorated.bean(Work.class)::asLeader))
+                    .isTrue();
+            assertThat(isFenced(decorated, decorated.bean(Work.class)::asUnfencedLeader))
+                    .isFalse();
         }
     }
 

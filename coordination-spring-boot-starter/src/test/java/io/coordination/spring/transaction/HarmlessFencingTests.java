@@ -15,6 +15,7 @@ import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.internal.web.ServletRefusals;
 import io.coordination.spring.transaction.Entities.Account;
 import io.coordination.spring.transaction.Entities.Card;
@@ -93,6 +94,18 @@ class HarmlessFencingTests {
                         })));
 
         assertThat(shop.committedBalance(id)).isOne();
+    }
+
+    @Test
+    void lostGroupIsStaleIfAnyKeyHasALaterHolder() throws InterruptedException {
+        try (Lease group = locks.acquireAll(List.of(Resource.of("account", "0"), resource))) {
+            group.byResource().keySet().forEach(locks::revoke);
+            assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> shop.inTransaction(() -> {}));
+
+            onOtherThread(this::deposit);
+
+            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> shop.inTransaction(() -> {}));
+        }
     }
 
     @Test

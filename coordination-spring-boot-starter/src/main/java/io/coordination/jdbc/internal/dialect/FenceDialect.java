@@ -43,7 +43,7 @@ public enum FenceDialect {
     /** Returns the statements that begin the transaction of a raise. */
     public List<String> beginStatements(Dialect.Commit commit) {
         return switch (this) {
-            // Planning would take longer than running. PostgreSQL 11 has no plan_cache_mode.
+            // With arrays, each execution would be planned again. PostgreSQL 11 has no plan_cache_mode.
             case POSTGRESQL ->
                 List.of(
                         "begin isolation level read committed",

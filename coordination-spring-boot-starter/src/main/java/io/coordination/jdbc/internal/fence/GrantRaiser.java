@@ -103,16 +103,19 @@ public final class GrantRaiser {
         for (LeaseRow lock : taken) {
             LeaseRequest request = fenced.get(lock.id());
             FenceRow row = raised.get(lock.id());
-
             if (request != null
                     && row != null
-                    && LeaseRow.timeMicros(lock.owner()) == request.ticket().micros()
-                    && raises.put(request.resource(), new LeaseFence.Raise(rows.location(), row, System.nanoTime()))
-                            != null) {
-                // The previous lease has not used its raise
-                fencedNames.remove(request.resource().name());
+                    && LeaseRow.timeMicros(lock.owner()) == request.ticket().micros()) {
+                keep(request.resource(), new LeaseFence.Raise(rows.location(), row, System.nanoTime()));
             }
         }
         return taken;
+    }
+
+    private void keep(Resource resource, LeaseFence.Raise raise) {
+        if (raises.put(resource, raise) != null) {
+            // The previous lease has not used its raise
+            fencedNames.remove(resource.name());
+        }
     }
 }

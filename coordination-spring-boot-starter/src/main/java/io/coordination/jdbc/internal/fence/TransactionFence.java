@@ -200,10 +200,10 @@ public final class TransactionFence {
 
     private void add(List<LeaseFence> added) {
         if (!transaction.isReadOnly()) {
-            added.stream()
-                    .filter(fence -> fence.lease.state() == LeaseState.LOST)
-                    .findFirst()
-                    .ifPresent(this::requireNoSuccessor);
+            FenceRows.split(added.stream()
+                            .filter(fence -> fence.lease.state() == LeaseState.LOST)
+                            .toList())
+                    .forEach(this::requireNoSuccessor);
             added.forEach(LeaseFence::requireCurrent);
         }
         added.forEach(fence -> fences.put(fence, UNKNOWN_WRITES));
@@ -214,14 +214,17 @@ public final class TransactionFence {
     }
 
     /** A lost lease fails either way, but programs that use the guard expect the exception for a stale token. */
-    private void requireNoSuccessor(LeaseFence lost) {
-        raiser.unlessDown(() -> raiser.refresh(List.of(lost)));
+    private void requireNoSuccessor(List<LeaseFence> lost) {
+        raiser.unlessDown(() -> raiser.refresh(lost));
         FenceRows rows = database.rows();
-        if (lost.raise == null
-                && rows != null
-                && call(jdbc -> access(jdbc) != Access.NONE
-                        && rows.read(jdbc, List.of(lost)).apply(lost).token() > lost.token())) {
-            throw lost.toStaleException();
+        Function<LeaseFence, FenceRow> stored =
+                rows == null || raiser.unraised(lost).isEmpty() || call(this::access) == Access.NONE
+                        ? LeaseFence::raisedRow
+                        : call(jdbc -> rows.read(jdbc, lost));
+        for (LeaseFence fence : lost) {
+            if (stored.apply(fence).token() > fence.token()) {
+                throw fence.toStaleException();
+            }
         }
     }
 

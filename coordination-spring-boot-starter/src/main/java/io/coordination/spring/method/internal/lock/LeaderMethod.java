@@ -8,6 +8,7 @@ import io.coordination.election.Leadership;
 import io.coordination.election.NotLeaderException;
 import io.coordination.election.internal.LeaderCalls;
 import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.spring.method.internal.advice.MethodCall;
 import io.coordination.spring.method.internal.declaration.AnnotationAttributes;
@@ -50,7 +51,10 @@ public record LeaderMethod(
             try {
                 return coordinator.get() instanceof LeaderCalls own
                         ? own.callAsLeader(group, this::leaseOf, body)
-                        : coordinator.get().callAsLeader(group, body);
+                        : coordinator
+                                .get()
+                                .<@Nullable Object, Exception>callAsLeader(
+                                        group, leadership -> runInView(leadership, body));
             } catch (NotLeaderException notLeader) {
                 if (started.get() || elsewhere == Elsewhere.FAIL) {
                     throw notLeader;
@@ -58,6 +62,17 @@ public record LeaderMethod(
                 return returnType.skippedResult();
             }
         };
+    }
+
+    /** A coordinator of the application has already entered the lease, with its configured fencing. */
+    private @Nullable Object runInView(Leadership leadership, LeaderBody<@Nullable Object, Exception> body)
+            throws Exception {
+        LeaseFrame frame = fenced == null ? () -> {} : leaseOf(leadership).enter();
+        try {
+            return body.run(leadership);
+        } finally {
+            frame.leave();
+        }
     }
 
     /** Reads the annotation. The result must not be used if {@code attributes} reports problems afterwards. */
