@@ -23,6 +23,7 @@ import io.coordination.benchmarks.stores.PermitsSuite;
 import io.coordination.benchmarks.stores.Selection;
 import io.coordination.benchmarks.stores.StoresSuite;
 import io.coordination.benchmarks.timers.TimersSuite;
+import io.coordination.benchmarks.transactions.TransactionsSuite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ import java.util.Objects;
 /**
  * Runs the named benchmarks, or all of them, and writes a result page for each. System properties: {@code rounds}, the
  * number of measurements per subject (3); {@code millis}, the length of one iteration (1000); {@code results}, the
- * output directory. See {@link Selection}, {@link MessagesSuite}, {@link ListenersSuite}, {@link RecoverySuite} and
+ * output directory. See {@link Selection}, {@link MessagesSuite}, {@link ListenersSuite}, {@link RecoverySuite}, {@link TransactionsSuite} and
  * {@link JobsSuite} for the environment variables.
  */
 public final class Benchmarks {
@@ -56,6 +57,7 @@ public final class Benchmarks {
         boolean isComplete = selection.isComplete()
                 && MessagesSuite.isComplete(System.getenv())
                 && RecoverySuite.isComplete(System.getenv())
+                && TransactionsSuite.isComplete(System.getenv())
                 && JobsSuite.isComplete(System.getenv());
         String folder = isComplete ? "benchmarks/results" : "benchmarks/target/results";
         Path results = Path.of(System.getProperty("results", folder));
@@ -79,6 +81,7 @@ public final class Benchmarks {
         benchmarks.put("startup", () -> StartupSuite.measure(5 * rounds));
         benchmarks.put("peers", () -> new PeersSuite(rounds, iteration).run());
         benchmarks.put("stores", () -> new StoresSuite(rounds, iteration, selection).run());
+        benchmarks.put("transactions", () -> new TransactionsSuite(rounds, iteration, System.getenv()).run());
         benchmarks.put("permits", () -> new PermitsSuite(rounds, iteration).run());
         benchmarks.put("messages", () -> new MessagesSuite(rounds, iteration, System.getenv()).run());
         benchmarks.put("listeners", () -> new ListenersSuite(rounds, iteration, System.getenv()).run());

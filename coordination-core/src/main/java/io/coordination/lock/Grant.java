@@ -58,7 +58,10 @@ final class Grant implements WaitOutcome {
     /** Whether a frameless lease is known to stay with its thread. */
     boolean isConfined;
 
-    private @Nullable Object fenceState;
+    private volatile @Nullable Object fenceState;
+
+    /** Whether the application has asked for the token. */
+    volatile boolean isTokenExposed;
 
     /** Created lazily when the deadlock search first needs it. */
     private @Nullable GrantFrames frames;
@@ -94,6 +97,12 @@ final class Grant implements WaitOutcome {
             }
             return lossListeners;
         }
+    }
+
+    @Nullable
+    Object predecessorFenceState() {
+        Grant previous = storeLease.previous;
+        return previous != null && previous.handOverCount + 1 == handOverCount ? previous.fenceState : null;
     }
 
     Object fenceState(Supplier<?> factory) {

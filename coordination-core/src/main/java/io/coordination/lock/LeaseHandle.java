@@ -21,7 +21,6 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -138,8 +137,8 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
 
     @Override
     @SuppressWarnings("unchecked") // a manager has one listener
-    public <T> T fenceState(Supplier<T> factory) {
-        return (T) grant.fenceState(factory);
+    public <T> T fenceState(Function<@Nullable T, T> factory) {
+        return (T) grant.fenceState(() -> factory.apply((T) grant.predecessorFenceState()));
     }
 
     @Override
@@ -196,7 +195,18 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
 
     @Override
     public FencingToken token() {
+        grant.isTokenExposed = true;
         return grant.token();
+    }
+
+    @Override
+    public FencingToken peekToken() {
+        return grant.token();
+    }
+
+    @Override
+    public boolean isTokenExposed() {
+        return grant.isTokenExposed;
     }
 
     @Override

@@ -17,12 +17,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Polls the store once a second, in a single call, to find out which awaited locks are free. Waiters therefore notice a
- * release promptly even if no wake-up arrives, for example behind a connection pooler, without permission to use a
- * channel, or with a store that sends no wake-ups.
+ * Polls the store, in a single call, to find out which awaited locks are free. It polls once a second while wake-ups
+ * arrive. It polls every 10 to 100 ms while they may be missing, for example behind a connection pooler, without
+ * permission to use a channel, or with a store that sends none.
  *
- * <p>Threading, blocking and failure behavior are those of the underlying store. A failed poll is retried a second
- * later.
+ * <p>Threading, blocking and failure behavior are those of the underlying store.
  *
  * @hidden
  */
@@ -31,7 +30,12 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(10);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(100);
+    private static final Duration PAUSE_WITH_WAKE_UPS = Duration.ofSeconds(1);
+
+    /** Followers wait for this lock as long as they run, so quick polls would never end. */
+    private static final String LEADER_LOCK = "leader";
 
     /**
      * The wait that is reported instead of zero for a busy lock. A successful poll triggers the next attempt earlier.
@@ -42,9 +46,15 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private final Look freeLockQuery;
     private final SharedWakeUps wakeUps;
     private final SerialTask polling;
+    private final TimeSource time;
 
     /** The ticket of the latest rejected attempt for each resource. */
     private final Map<Resource, Ticket> awaited = new ConcurrentHashMap<>();
+
+    private volatile long refusedAt;
+
+    /** The time of the last poll, or at which the first waiter arrived. */
+    private volatile long polledAt;
 
     /**
      * A query that polls the store for free locks.
@@ -72,7 +82,9 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         this.store = store;
         this.freeLockQuery = freeLockQuery;
         this.wakeUps = wakeUps;
-        this.polling = new SerialTask("Polling for free locks", this::poll, Workers.onDemand(name), time, scheduler);
+        this.time = time;
+        this.polling =
+                new SerialTask("Polling for free locks", this::pollIfDue, Workers.onDemand(name), time, scheduler);
     }
 
     @Override
@@ -82,19 +94,21 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     private AcquireAnswer track(LeaseRequest request, AcquireAnswer answer) {
         if (answer instanceof AcquireAnswer.Busy busy) {
+            refusedAt = time.nanos();
+            if (awaited.isEmpty()) {
+                polledAt = refusedAt;
+            }
             awaited.put(request.resource(), request.ticket());
-            polling.requestAfter(POLL_INTERVAL);
+            schedulePoll();
             return busy.remaining().isZero()
                     ? new AcquireAnswer.Busy(FALLBACK_WAIT, busy.holder(), busy.elsewhere())
                     : busy;
         }
         awaited.remove(request.resource(), request.ticket());
-        return answer;
-    }
-
-    @Override
-    public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws Exception {
-        return store.reacquire(released, request);
+        // Without wake-ups, the holder does not learn of later waiters
+        return answer instanceof AcquireAnswer.Granted granted && !wakeUps.isReceiving()
+                ? new AcquireAnswer.Granted(granted.tokenBase(), granted.countsFrom(), true)
+                : answer;
     }
 
     @Override
@@ -129,6 +143,28 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         polling.cancel();
     }
 
+    private boolean needsQuickPolls() {
+        return !(wakeUps.reachesAll() && wakeUps.isReceiving())
+                && awaited.keySet().stream().anyMatch(lock -> !lock.name().equals(LEADER_LOCK));
+    }
+
+    /** The pause grows with the wait and with the number of locks, which bounds the load on the store. */
+    private void schedulePoll() {
+        if (!awaited.isEmpty()) {
+            long pause = Math.max((time.nanos() - refusedAt) / 10, MIN_PAUSE.toNanos() * awaited.size());
+            polling.requestAfter(
+                    pause < MAX_PAUSE.toNanos() && needsQuickPolls() ? Duration.ofNanos(pause) : MAX_PAUSE);
+        }
+    }
+
+    private void pollIfDue() {
+        if (!awaited.isEmpty() && (needsQuickPolls() || time.nanos() - polledAt >= PAUSE_WITH_WAKE_UPS.toNanos())) {
+            polledAt = time.nanos();
+            poll();
+        }
+        schedulePoll();
+    }
+
     private void poll() {
         try {
             for (Resource free : freeLockQuery.free(List.copyOf(awaited.keySet()))) {
@@ -137,10 +173,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
                 wakeUps.notifyLocalListeners(free);
             }
         } catch (Exception e) {
-            log.debug("Polling for free locks failed; retrying in one second", e);
-        }
-        if (!awaited.isEmpty()) {
-            polling.requestAfter(POLL_INTERVAL);
+            log.debug("Polling for free locks failed", e);
         }
     }
 

@@ -204,7 +204,7 @@ final class ResourceLock {
         StoreLease storeLease = endedGrant.storeLease;
         Waiter next = waiters.queue.peek();
         if (next != null && endedGrant.canHandOverTo(next, now)) {
-            storeLease.handOver();
+            storeLease.handOver(endedGrant);
             grantTo(waiters.queue.remove(), storeLease, now);
         } else if (next == null && fastPath != null && fastPath.tryRelease(resource, storeLease.ticket)) {
             grant = null;

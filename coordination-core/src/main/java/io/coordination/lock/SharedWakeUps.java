@@ -75,7 +75,13 @@ public final class SharedWakeUps implements WakeUps {
     public static SharedWakeUps over(Channel channel, ProcessId localProcess) {
         SharedWakeUps wakeUps = new SharedWakeUps(localProcess, text -> {});
         wakeUps.useLinks(channel);
+        Object unused = channel.watch(change -> wakeUps.checkLinks(channel));
+        wakeUps.checkLinks(channel);
         return wakeUps;
+    }
+
+    private void checkLinks(Channel channel) {
+        setReceiving(channel.members().stream().allMatch(member -> member.linked() != null));
     }
 
     /**

@@ -14,7 +14,7 @@ final class StoreLease {
     static final int MAX_CONTENDED_HAND_OVERS = 8;
 
     /** In-process handovers stop after this time if another process may be waiting. */
-    private static final long MAX_CONTENDED_NANOS = Duration.ofMillis(20).toNanos();
+    private static final long MAX_CONTENDED_NANOS = Duration.ofMillis(100).toNanos();
 
     private static final long MAX_MARGIN_NANOS = Duration.ofMillis(50).toNanos();
 
@@ -24,6 +24,9 @@ final class StoreLease {
     private final long tokenBase;
     private volatile Moment leaseStart;
     private @Nullable Moment contendedSince;
+    /** The grant that has last handed this lease over. */
+    volatile @Nullable Grant previous;
+
     private short handOvers;
     private byte contendedHandOvers;
     private long renewalDue;
@@ -83,7 +86,8 @@ final class StoreLease {
                 && !mustYield(now);
     }
 
-    void handOver() {
+    void handOver(Grant ended) {
+        previous = ended;
         handOvers++;
         if (contendedSince != null) {
             contendedHandOvers++;

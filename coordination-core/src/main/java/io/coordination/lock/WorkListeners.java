@@ -62,11 +62,12 @@ final class WorkListeners {
         }
         LastCall last = lastCall.get();
         if (last.startedAt < grantedAt
-                || (last.startedAt == grantedAt && !lease.token().equals(last.token))) {
+                || (last.startedAt == grantedAt
+                        && !FenceableLease.peekToken(lease).equals(last.token))) {
             long startedAt = time.nanos();
             listeners.forEach(listener -> listener.beforeWork(lease));
             last.startedAt = startedAt;
-            last.token = lease.token();
+            last.token = FenceableLease.peekToken(lease);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
+import io.coordination.ProcessId;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -198,12 +200,26 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @throws SQLException if the database does not respond
      */
     public List<Resource> free(List<Resource> awaited) throws SQLException {
+        return without(awaited, LeaseRow::isHeld);
+    }
+
+    /**
+     * {@return the given locks that are free, and not reserved for another process}
+     *
+     * @hidden
+     */
+    @Internal
+    public List<Resource> availableTo(ProcessId process, List<Resource> awaited) throws SQLException {
+        return without(awaited, row -> row.isHeld() || row.isReservedAgainst(process.toString()));
+    }
+
+    private List<Resource> without(List<Resource> awaited, Predicate<LeaseRow> isExcluded) throws SQLException {
         if (awaited.isEmpty()) {
             return List.of();
         }
         Map<Resource, LeaseRow> rows = unwrapSqlException(
                 () -> database.call(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
-        rows.values().removeIf(row -> !row.isHeld());
+        rows.values().removeIf(isExcluded.negate());
         return awaited.stream().filter(resource -> !rows.containsKey(resource)).toList();
     }
 

@@ -228,11 +228,12 @@ public final class PostgresWakeUps implements AutoCloseable {
                     if (!hasWarned && !isStopped) {
                         log.warn(
                                 "Database notifications are currently unavailable."
-                                        + " Waiters may notice a free lock up to a second late: {}",
+                                        + " Waiters poll for their locks: {}",
                                 e.toString());
                         hasWarned = true;
                     }
                     if (!isStopped) {
+                        wakeUps.setReceiving(false);
                         status.onFailure(e);
                     }
                     LockSupport.parkNanos(RETRY_DELAY_NANOS);

@@ -52,7 +52,7 @@ final class LeaseScripts implements LeaseBatches {
 
     private final ShardedPermits shardedPermits = new ShardedPermits(
             requests -> runAcquireScript(SEARCH_PERMITS, requests, AcquireScriptCodec::singleKeySearchArguments),
-            this::availabilityChecks);
+            locks -> availabilityChecks(locks, ""));
 
     /** Takes replies off the client's event loop, because the manager calls observers, which may use Redis. */
     private final Executor replyExecutor = Callbacks.on(Workers.onDemand("coordination-redis-replies"));
@@ -262,8 +262,9 @@ final class LeaseScripts implements LeaseBatches {
      * Returns the locks that are free. A lock that cannot be read counts as held, but the call fails if none can be
      * read.
      */
-    List<Resource> findFreeLocks(List<Resource> awaitedLocks) {
-        List<CompletableFuture<Boolean>> answers = afterProbe(awaitedLocks, this::availabilityChecks);
+    List<Resource> findFreeLocks(List<Resource> awaitedLocks, String process) {
+        List<CompletableFuture<Boolean>> answers =
+                afterProbe(awaitedLocks, locks -> availabilityChecks(locks, process));
         List<Resource> available = IntStream.range(0, awaitedLocks.size())
                 .filter(i -> answers.get(i).exceptionally(failure -> false).join())
                 .mapToObj(awaitedLocks::get)
@@ -274,8 +275,8 @@ final class LeaseScripts implements LeaseBatches {
         return available;
     }
 
-    private List<CompletableFuture<Boolean>> availabilityChecks(List<Resource> locks) {
-        List<Invocation> invocations = invocations(locks, Function.identity(), resource -> List.of());
+    private List<CompletableFuture<Boolean>> availabilityChecks(List<Resource> locks, String process) {
+        List<Invocation> invocations = invocations(locks, Function.identity(), resource -> List.of(process));
         return answers(
                 locks,
                 invocations,

@@ -1,5 +1,7 @@
 package io.coordination.redis;
 
+import io.coordination.Internal;
+import io.coordination.ProcessId;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.BlockingLeaseStore;
 import io.coordination.lock.LeaseBatches;
@@ -72,7 +74,17 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
 
     /** {@return the given locks that are currently free} */
     public List<Resource> free(List<Resource> awaited) {
-        return scripts.findFreeLocks(awaited);
+        return scripts.findFreeLocks(awaited, "");
+    }
+
+    /**
+     * {@return the given locks that are free, and not reserved for another process}
+     *
+     * @hidden
+     */
+    @Internal
+    public List<Resource> availableTo(ProcessId process, List<Resource> awaited) {
+        return scripts.findFreeLocks(awaited, process.toString());
     }
 
     @Override

@@ -34,6 +34,7 @@ final class RedisSubscription {
     private final Consumer<String> failureListener;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile RedisDriver.@Nullable ChannelSubscription activeSubscription;
+    private Consumer<Boolean> statusListener = isActive -> {};
 
     /** @param failureListener receives the first failure of each outage */
     RedisSubscription(
@@ -45,6 +46,16 @@ final class RedisSubscription {
         this.channel = channel;
         this.receiver = receiver;
         this.failureListener = failureListener;
+    }
+
+    /** Reports whether the subscription is active, until it is stopped. Must be called before the start. */
+    RedisSubscription onStatus(Consumer<Boolean> listener) {
+        statusListener = isActive -> {
+            if (stopped.getCount() > 0) {
+                listener.accept(isActive);
+            }
+        };
+        return this;
     }
 
     RedisSubscription start(String threadName) {
@@ -71,6 +82,7 @@ final class RedisSubscription {
                 try (RedisDriver.ChannelSubscription opened =
                         connections.mainDriver().listen(channel, this::receive)) {
                     activeSubscription = opened;
+                    statusListener.accept(true);
                     firstAttempt.complete(null);
                     hasWarned = false;
                     while (!awaitStop() && origin.equals(connections.origin())) {
@@ -78,6 +90,7 @@ final class RedisSubscription {
                     }
                 }
             } catch (RuntimeException e) {
+                statusListener.accept(false);
                 firstAttempt.complete(null);
                 if (activeSubscription != null) {
                     log.debug("Replacing the connection that is subscribed to {}", channel, e);

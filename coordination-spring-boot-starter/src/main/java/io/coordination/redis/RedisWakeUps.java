@@ -47,6 +47,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
 
     private RedisWakeUps(ProcessId self, RedisConnectionFactory connections, String prefix) {
         this.wakeUps = new SharedWakeUps(self, text -> {});
+        wakeUps.setReceiving(false);
         this.redis = DedicatedRedisConnections.of(connections);
         this.channel = RedisLeaseStore.wakeUpChannel(prefix);
     }
@@ -109,6 +110,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
             }
             ended = subscription;
             subscription = null;
+            wakeUps.setReceiving(false);
         }
         if (ended != null) {
             ended.stop();
@@ -122,9 +124,9 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
                         channel,
                         wakeUps::received,
                         failure -> log.warn(
-                                "Wake-ups from Redis are currently unavailable."
-                                        + " Waiters may notice a free lock up to a second late: {}",
+                                "Wake-ups from Redis are currently unavailable." + " Waiters poll for their locks: {}",
                                 failure))
+                .onStatus(wakeUps::setReceiving)
                 .start("coordination-wake-ups");
     }
 

@@ -47,7 +47,7 @@ public final class Instance {
         return context.getBean(type);
     }
 
-    void addCloseAction(Runnable action) {
+    public void addCloseAction(Runnable action) {
         closeActions.add(action);
     }
 

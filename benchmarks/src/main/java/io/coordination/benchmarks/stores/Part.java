@@ -7,8 +7,6 @@ import java.util.Set;
 enum Part {
     THROUGHPUT(Store.values()),
     GROWTH(Store.values()),
-    TRANSACTIONS(Store.MARIADB),
-    FENCING(Store.POSTGRESQL, Store.MARIADB),
     HANDOVER(Store.REDIS),
     /** Must run last, because it leaves its leases in the stores. */
     LEASES(Store.values());

@@ -92,6 +92,7 @@ public final class Servers implements Closeable {
                 .addArg("--user=root")
                 .addArg("--bind-address=" + Loopback.host())
                 .addArg("--skip-ssl")
+                .addArg("--max-connections=300")
                 .addArg("--innodb-flush-log-at-trx-commit=1")
                 .build());
         server.start();

@@ -47,7 +47,7 @@ public enum Store {
         };
     }
 
-    private static List<String> jdbcProperties(String url, String user) {
+    public static List<String> jdbcProperties(String url, String user) {
         return List.of(
                 "coordination.store=jdbc",
                 "coordination.jdbc.initialize-schema=always",

@@ -45,8 +45,6 @@ public final class StoresSuite {
         return switch (part) {
             case THROUGHPUT -> new Throughput(servers, selection.stores(), schedule);
             case GROWTH -> new ThreadScalingMeasurement(servers, selection.stores(), schedule);
-            case TRANSACTIONS -> new TransactionMeasurement(servers, schedule);
-            case FENCING -> new FencingMeasurement(servers, selection.stores(), schedule);
             case HANDOVER -> new HandOverCost(servers, schedule);
             case LEASES -> new HeldLeasesMeasurement(servers, selection.stores(), schedule.iteration());
         };

@@ -61,17 +61,22 @@ public final class ThirdPartyLockers {
     }
 
     static Locker jdbcRegistry(Instance instance) {
+        return lockerOf(jdbcRegistry(instance, "postgresql")::obtain);
+    }
+
+    /** Creates a registry and its table. The platform selects the script of Spring Integration. */
+    public static JdbcLockRegistry jdbcRegistry(Instance instance, String platform) {
         DataSource pool = instance.bean(DataSource.class);
-        if (instance.bean(JdbcTemplate.class).queryForObject("select to_regclass('int_lock')", String.class) == null) {
-            new ResourceDatabasePopulator(
-                            new ClassPathResource("org/springframework/integration/jdbc/schema-postgresql.sql"))
-                    .execute(pool);
-        }
+        ResourceDatabasePopulator tables = new ResourceDatabasePopulator(
+                new ClassPathResource("org/springframework/integration/jdbc/schema-" + platform + ".sql"));
+        // Another instance may have created them
+        tables.setContinueOnError(true);
+        tables.execute(pool);
         DefaultLockRepository repository = new DefaultLockRepository(pool);
         repository.setTransactionManager(instance.bean(PlatformTransactionManager.class));
         repository.afterPropertiesSet();
         repository.afterSingletonsInstantiated();
-        return lockerOf(new JdbcLockRegistry(repository)::obtain);
+        return new JdbcLockRegistry(repository);
     }
 
     static Locker redisson(Instance instance) {
@@ -81,8 +86,12 @@ public final class ThirdPartyLockers {
 
     static RedissonClient redissonClient(Instance instance) {
         LettuceConnectionFactory redis = instance.bean(LettuceConnectionFactory.class);
+        return redissonClient(instance, redis.getHostName() + ":" + redis.getPort());
+    }
+
+    public static RedissonClient redissonClient(Instance instance, String address) {
         Config config = new Config();
-        config.useSingleServer().setAddress("redis://" + redis.getHostName() + ":" + redis.getPort());
+        config.useSingleServer().setAddress("redis://" + address);
         RedissonClient client = Redisson.create(config);
         instance.addCloseAction(client::shutdown);
         return client;

@@ -5,7 +5,7 @@ import io.coordination.benchmarks.report.Spread;
 /** The result of one run of a load. The percentiles include failed calls. */
 public record Trial(long succeeded, long failed, double seconds, double medianMillis, double p99Millis) {
 
-    double perSecond() {
+    public double perSecond() {
         return succeeded / seconds;
     }
 

@@ -48,7 +48,7 @@ public final class Trials {
         return row;
     }
 
-    private List<Double> values(ToDoubleFunction<Trial> value) {
+    public List<Double> values(ToDoubleFunction<Trial> value) {
         return rounds.stream().mapToDouble(value).boxed().toList();
     }
 }

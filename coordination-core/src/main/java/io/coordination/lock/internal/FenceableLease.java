@@ -1,9 +1,11 @@
 package io.coordination.lock.internal;
 
+import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
 import java.time.Duration;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A lease of the default manager on one resource, as a {@link FencingListener} sees it. */
 public interface FenceableLease extends Lease {
@@ -16,8 +18,22 @@ public interface FenceableLease extends Lease {
     /** Returns a view with its own setting. Closing the view releases nothing. */
     Lease withFenced(boolean fenced);
 
-    /** Returns the listener's object for this grant, and creates it on first use. */
-    <T> T fenceState(Supplier<T> factory);
+    /**
+     * Returns the listener's object for this grant, and creates it on first use.
+     *
+     * @param factory receives the object of the grant that has handed its lease over to this one, or null
+     */
+    <T> T fenceState(Function<@Nullable T, T> factory);
+
+    /** Like {@link #token()}, for a caller that does not pass it on. */
+    FencingToken peekToken();
+
+    static FencingToken peekToken(Lease lease) {
+        return lease instanceof FenceableLease known ? known.peekToken() : lease.token();
+    }
+
+    /** Whether {@link #token()} was called, so that anyone may use the token. */
+    boolean isTokenExposed();
 
     boolean isPermit();
 

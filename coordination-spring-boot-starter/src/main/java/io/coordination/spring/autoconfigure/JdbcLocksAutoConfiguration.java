@@ -211,7 +211,12 @@ public final class JdbcLocksAutoConfiguration {
     @Bean(destroyMethod = "close")
     PolledLeaseStore coordinationPolledLeaseStore(JdbcLeaseStore store, JdbcWakeUps wakeUps, LocalInstance instance) {
         return new PolledLeaseStore(
-                store, store::free, wakeUps.shared(), "coordination-free-locks", instance.time(), instance.scheduler());
+                store,
+                awaited -> store.availableTo(instance.id(), awaited),
+                wakeUps.shared(),
+                "coordination-free-locks",
+                instance.time(),
+                instance.scheduler());
     }
 
     /** Removes old rows, because many applications lock keys that are never used again. */

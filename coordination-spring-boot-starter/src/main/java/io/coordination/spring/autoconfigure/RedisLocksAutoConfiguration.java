@@ -161,7 +161,7 @@ public final class RedisLocksAutoConfiguration {
                 RedisLeaseStore store, RedisWakeUps wakeUps, LocalInstance instance) {
             return new PolledLeaseStore(
                     store,
-                    store::free,
+                    awaited -> store.availableTo(instance.id(), awaited),
                     wakeUps.wakeUps(),
                     "coordination-free-locks",
                     instance.time(),

@@ -217,6 +217,11 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return jdbc.update(sql.text(), sql.values());
     }
 
+    /** Like {@link #update} with {@link Commit#MAY_BE_LOST}. The second of the two statements yields these columns of the changed rows. */
+    default List<Sql> updateAndRead(Sql update, String columns, Sql query) {
+        return List.of(update, query);
+    }
+
     /** Reads rows by id. */
     default <T> List<T> query(JdbcOperations jdbc, Sql sql, RowMapper<T> mapper) {
         return jdbc.query(sql.text(), mapper, sql.values());

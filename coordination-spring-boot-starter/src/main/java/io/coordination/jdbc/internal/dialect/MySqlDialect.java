@@ -81,6 +81,8 @@ record MySqlDialect() implements Dialect {
     public Map<String, String> dedicatedConnectionProperties() {
         Map<String, String> properties = new HashMap<>(loginTimeouts());
         properties.put("allowMultiQueries", "true");
+        // Otherwise, Connector/J asks the server before each write whether the session is read-only
+        properties.put("readOnlyPropagatesToServer", "false");
         return properties;
     }
 

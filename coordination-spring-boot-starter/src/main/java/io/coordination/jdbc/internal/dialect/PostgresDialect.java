@@ -181,6 +181,13 @@ public record PostgresDialect() implements Dialect {
         }));
     }
 
+    @Override
+    public List<Sql> updateAndRead(Sql update, String columns, Sql query) {
+        return List.of(
+                new Sql("select " + LOCK_TIMEOUT + USE_INDEX + ASYNCHRONOUS_COMMIT),
+                update.add(" returning " + columns));
+    }
+
     private static String commitSetting(Commit commit) {
         return commit == Commit.DURABLE ? ", " + SYNCHRONOUS_COMMIT : ASYNCHRONOUS_COMMIT;
     }

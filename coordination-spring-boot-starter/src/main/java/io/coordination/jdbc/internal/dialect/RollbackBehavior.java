@@ -114,6 +114,11 @@ public enum RollbackBehavior {
         };
     }
 
+    /** Whether a {@link RollbackObserver} understands this database. */
+    public boolean isObservable() {
+        return this == MARIADB || this == MYSQL;
+    }
+
     /**
      * Whether the database will answer the commit with a rollback.
      *

@@ -56,6 +56,7 @@ public final class SqlErrors {
     /** The MariaDB and MySQL error codes for a read-only server, followed by the H2 code. */
     private static final Set<Integer> READ_ONLY_CODES = Set.of(1290, 1836, 90097);
 
+    private static final int LOCK_TABLE_FULL = 1206;
     private static final int NEEDS_ROW_BASED_LOG = 1665;
 
     private SqlErrors() {}
@@ -172,7 +173,12 @@ public final class SqlErrors {
         return sqlState(failure).startsWith("40") && !sqlState(failure).equals("40003");
     }
 
-    private static boolean isLockTimeout(Exception failure) {
+    /** Whether MariaDB and MySQL always roll back the whole transaction after this error. */
+    static boolean endsMySqlTransaction(SQLException failure) {
+        return Set.of(DEADLOCK, RECORD_CHANGED, LOCK_TABLE_FULL).contains(failure.getErrorCode());
+    }
+
+    static boolean isLockTimeout(Exception failure) {
         return LOCK_TIMEOUT_STATES.contains(sqlState(failure)) || errorCode(failure) == LOCK_WAIT_TIMEOUT;
     }
 

@@ -179,21 +179,33 @@ public record FenceRows(
     }
 
     /**
-     * Returns a statement that changes one row for each token that is still stored. A missing or lower token does not
+     * Returns a statement that changes one row for each token that is still stored. A missing token or one below the raise does not
      * count, so neither a sweep nor a crash of the database lets an old holder pass.
      */
     Sql checkSql(List<LeaseFence> fences) {
         Dialect dialect = format.dialect();
         List<String> ids = ids(fences);
         // With an array, PostgreSQL plans each execution again
-        return new Sql(updatePrefix() + commitAssignment() + " where ")
+        return new Sql(updatePrefix() + commitAssignment() + ", token = ")
+                .add(valueById(fences, LeaseFence::token))
+                .add(" where ")
                 .add(ids.size() == 1 ? new Sql("id = ?", ids.get(0)) : dialect.in("id", ids))
-                .add(" and token = case id ")
-                .addEach(
-                        fences,
-                        " ",
-                        fence -> new Sql("when ? then " + dialect.bigintParameter(), id(fence), fence.token()))
-                .add(" end");
+                .add(" and token between ")
+                .add(valueById(fences, LeaseFence::lowestValidToken))
+                .add(" and ")
+                .add(valueById(fences, LeaseFence::token));
+    }
+
+    private Sql valueById(List<LeaseFence> fences, Function<LeaseFence, Long> value) {
+        String parameter = format.dialect().bigintParameter();
+        return fences.size() == 1
+                ? new Sql(parameter, value.apply(fences.get(0)))
+                : new Sql("case id ")
+                        .addEach(
+                                fences,
+                                " ",
+                                fence -> new Sql("when ? then " + parameter, id(fence), value.apply(fence)))
+                        .add(" end");
     }
 
     /** Raises {@code used_at} for a transaction that cannot. If the row is locked, another commit is doing the same. */

@@ -47,7 +47,8 @@ public final class TokenRaiser {
 
     List<LeaseFence> fencesOf(List<FenceableLease> leases) {
         return leases.stream()
-                .map(lease -> lease.fenceState(() -> grants.createFence(lease, database)))
+                .map(lease -> lease.<LeaseFence>fenceState(previous ->
+                        previous == null ? grants.createFence(lease, database) : previous.handOverTo(lease)))
                 .toList();
     }
 

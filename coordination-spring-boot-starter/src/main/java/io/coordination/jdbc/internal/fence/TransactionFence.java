@@ -6,6 +6,7 @@ import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.FenceDialect;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
+import io.coordination.jdbc.internal.fence.LeaseFence.Token;
 import io.coordination.jdbc.internal.transaction.IsolationLevels;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
@@ -13,6 +14,7 @@ import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.Resource;
+import io.coordination.lock.StaleTokenException;
 import io.coordination.lock.internal.FenceableLease;
 import java.sql.Connection;
 import java.util.Comparator;
@@ -29,18 +31,12 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.transaction.support.TransactionSynchronization;
 
 /** The leases by which one transaction is fenced. It holds nothing in the database until it commits. */
 public final class TransactionFence {
 
     private static final String UNKNOWN_WRITES = "?";
-
-    private record Token(Resource resource, FencingToken token) {
-
-        static Token of(LeaseFence fence) {
-            return new Token(fence.lease.resource(), fence.lease.token());
-        }
-    }
 
     /** The transactions in which the guard has locked a row. Others under the same lease must not wait for them. */
     private static final Map<Token, ThreadTransaction> GUARDED = new ConcurrentHashMap<>();
@@ -109,10 +105,13 @@ public final class TransactionFence {
         return transaction.attribute(Snapshot.class, unused -> new HashMap<>());
     }
 
-    /** Notes that the guard has locked the row until the thread's transaction ends. */
+    /** Notes that the guard has locked the row until the thread's transaction ends. Refuses a token whose successor has not stored its own yet. */
     public static void markGuarded(Resource resource, FencingToken token) {
         ThreadTransaction transaction = Objects.requireNonNull(ThreadTransaction.current());
         Token key = new Token(resource, token);
+        if (key.isSuperseded()) {
+            throw new StaleTokenException(resource, token);
+        }
         if (GUARDED.put(key, transaction) != transaction) {
             transaction.register(new AfterEnd(() -> GUARDED.remove(key, transaction)));
         }
@@ -123,13 +122,20 @@ public final class TransactionFence {
         List<LeaseFence> added = raiser.fencesOf(leases);
         if (prepare(added)) {
             add(added);
+            if (!transaction.isReadOnly()) {
+                connection.tryObserve(() -> {
+                    if (!transaction.isCompleting()) {
+                        transaction.watch();
+                    }
+                });
+            }
             watch();
         }
     }
 
     /** Makes the commit fail if the database rolls back on its own. Leaves an unused lazy connection alone. */
     public void watch() {
-        if (!connection.isUnused()) {
+        if (!connection.isUnused() && !connection.isObserved()) {
             transaction.watch();
         }
     }
@@ -142,11 +148,14 @@ public final class TransactionFence {
         int isolation = added.isEmpty() || connection.isUnused()
                 ? Connection.TRANSACTION_NONE
                 : call(jdbc -> jdbc.ask(open -> IsolationLevels.ofExistingSnapshot(dataSource, open)));
+        if (isolation != Connection.TRANSACTION_NONE) {
+            added.forEach(fence -> fence.requireOwnRaiseFor(connection));
+        }
         if (added.isEmpty() || !prepare(added)) {
             return List.of();
         }
         if (isolation == Connection.TRANSACTION_NONE) {
-            added.forEach(fence -> snapshots(transaction).put(Token.of(fence), Snapshot.CURRENT));
+            added.forEach(fence -> snapshots(transaction).put(fence.key, Snapshot.CURRENT));
         } else if (!transaction.isReadOnly()
                 && FenceDialect.of(call(Session::dialect)).hasSnapshot(isolation)) {
             requireCurrentSnapshot(
@@ -257,7 +266,7 @@ public final class TransactionFence {
                 transaction.beforeCommit(() -> compare(rows, recentlyUsed));
             }
         }
-        added.forEach(fence -> snapshots(transaction).put(Token.of(fence), Snapshot.COMPARED));
+        added.forEach(fence -> snapshots(transaction).put(fence.key, Snapshot.COMPARED));
     }
 
     private void compare(FenceRows rows, Map<LeaseFence, FenceRow> raised) {
@@ -306,6 +315,13 @@ public final class TransactionFence {
         List<LeaseFence> checked = fences.keySet().stream()
                 .sorted(Comparator.comparing(fence -> fence.digest))
                 .toList();
+        checked.forEach(LeaseFence::beforeCommit);
+        transaction.register(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                checked.forEach(LeaseFence::afterCommit);
+            }
+        });
         raiser.tryRaise(checked.stream().filter(fence -> fence.raise != null).toList());
         checked.forEach(LeaseFence::requireCurrent);
         if (checked.isEmpty() || connection.isUnused()) {
@@ -321,7 +337,7 @@ public final class TransactionFence {
                     FenceDialect.of(jdbc.dialect()).isStrict(jdbc.ask(open -> IsolationLevels.of(dataSource, open)));
             checked.stream()
                     .collect(Collectors.groupingBy(fence ->
-                            GUARDED.getOrDefault(Token.of(fence), transaction) == transaction ? access : Access.NONE))
+                            GUARDED.getOrDefault(fence.key, transaction) == transaction ? access : Access.NONE))
                     .forEach((kind, group) -> FenceRows.split(group)
                             .forEach(part ->
                                     new TokenCheck(database, raiser, transaction, part).run(jdbc, kind, isStrict)));

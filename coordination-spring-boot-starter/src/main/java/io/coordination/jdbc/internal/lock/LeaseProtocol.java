@@ -28,8 +28,8 @@ import org.springframework.dao.ConcurrencyFailureException;
 
 /**
  * Runs the sequence of statements that acquires, renews or releases a batch of leases. A ticket identifies one
- * acquisition and its position in the lock's queue. If no other instance has waiters, acquiring and releasing each take
- * one statement. Every step is safe to retry. Wake-ups are collected and sent once the connection is free again.
+ * acquisition and its position in the lock's queue. Unless several other instances wait, acquiring and releasing each take
+ * one round trip. Every step is safe to retry. Wake-ups are collected and sent once the connection is free again.
  */
 public final class LeaseProtocol {
 
@@ -152,7 +152,16 @@ public final class LeaseProtocol {
         List<String> tickets = byId.values().stream()
                 .map(release -> rows.encode(release.ticket()))
                 .toList();
-        boolean isDone = rows.releaseUncontended(jdbc, List.copyOf(byId.keySet()), tickets) == releases.size();
+        boolean isDone = rows.releaseWithoutQueue(
+                jdbc,
+                List.copyOf(byId.keySet()),
+                tickets,
+                row -> wakeUps.add(new WakeUp(
+                        row.waiterState() < LeaseRow.QUEUED
+                                ? SharedWakeUps.EVERYBODY
+                                : LeaseRow.parseProcess(row.next()),
+                        Objects.requireNonNull(byId.get(row.id())).resource(),
+                        !LeaseRow.canDecrypt(row.next()))));
         for (int attempt = 0; !isDone; attempt++) {
             if (attempt == HAND_OVER_ATTEMPTS) {
                 throw new ConcurrencyFailureException(

@@ -2,6 +2,7 @@ package io.coordination.jdbc.internal.lock;
 
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.fence.GrantRaiser;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -165,12 +167,27 @@ public final class LockRows {
         dialect.update(jdbc, update, Commit.DURABLE);
     }
 
-    /** Releases the leases that these tickets hold and that have no waiters. Returns the number of leases released. */
-    int releaseUncontended(Session jdbc, List<String> ids, List<String> tickets) {
+    /**
+     * Releases the leases of these tickets in one round trip, except where several instances wait.
+     *
+     * @param onReserved receives the rows that are now free and have a next waiter
+     * @return whether all tickets are known to be released
+     */
+    boolean releaseWithoutQueue(Session jdbc, List<String> ids, List<String> tickets, Consumer<LeaseRow> onReserved) {
         Sql update = new Sql(update() + "owner = '', lease_until = " + now)
                 .add(heldByCondition(ids, tickets))
-                .add(" and next_ticket = 0 and others_wait = 0");
-        return dialect.update(jdbc, update, Commit.MAY_BE_LOST);
+                .add(" and others_wait = 0");
+        if (!dialect.canSendTogether(jdbc)) {
+            return dialect.update(jdbc, update.add(" and next_ticket = 0"), Commit.MAY_BE_LOST) == ids.size();
+        }
+        List<Sql> steps = dialect.updateAndRead(
+                update, LeaseRow.columns(now), select(dialect.in("id", ids)).add(" and owner = ''"));
+        Statements statements = new Statements(jdbc);
+        statements.execute(steps.get(0));
+        List<LeaseRow> released = statements.queryNow(steps.get(1), LeaseRow::mapRow);
+        released.removeIf(row -> !row.next().isEmpty() && tickets.contains(row.next()));
+        released.stream().filter(row -> !row.next().isEmpty()).forEach(onReserved);
+        return released.size() == ids.size();
     }
 
     private Sql heldByCondition(List<String> ids, List<String> tickets) {
@@ -272,10 +289,12 @@ public final class LockRows {
 
     /** @param condition a condition on the id column */
     Map<String, LeaseRow> read(Session jdbc, Sql condition) {
-        Sql select = new Sql(
-                        "select " + LeaseRow.columns(now) + " from " + dialect.tableReferenceById(table) + " where ")
+        return rowsById(dialect.query(jdbc, select(condition), LeaseRow::mapRow));
+    }
+
+    private Sql select(Sql condition) {
+        return new Sql("select " + LeaseRow.columns(now) + " from " + dialect.tableReferenceById(table) + " where ")
                 .add(condition);
-        return rowsById(dialect.query(jdbc, select, LeaseRow::mapRow));
     }
 
     /** Returns the ids of the rows that another transaction has locked, without waiting for that transaction. */

@@ -89,6 +89,11 @@ public record LeaseRow(
         return remainingMicros > 0;
     }
 
+    /** Whether a waiter of another process has the next turn, and has not missed it yet. */
+    public boolean isReservedAgainst(String process) {
+        return !next.isEmpty() && !parseProcess(next).equals(process) && remainingMicros + RESERVATION_MICROS > 0;
+    }
+
     public boolean hasWaiters() {
         return !next.isEmpty() || waiterState != 0;
     }

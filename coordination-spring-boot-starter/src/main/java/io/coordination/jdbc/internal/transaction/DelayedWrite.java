@@ -2,6 +2,7 @@ package io.coordination.jdbc.internal.transaction;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
+import io.coordination.jdbc.internal.dialect.RollbackObserver;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -12,7 +13,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,14 +26,10 @@ import org.springframework.util.ReflectionUtils;
  * knowledge. So the connection behind HikariCP's handle is replaced by a proxy, which runs the write before any call
  * that could do so. With other pools, a write cannot be delayed.
  */
-public final class DelayedWrite implements InvocationHandler {
+public final class DelayedWrite implements InvocationHandler, RollbackObserver.Listener {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
     private static final String HANDLE_CLASS = "com.zaxxer.hikari.pool.ProxyConnection";
-
-    /** One statement that neither sets a savepoint nor ends the transaction or a part of it. */
-    private static final Pattern DATA_STATEMENT =
-            Pattern.compile("(?i)\\s*+(select|insert|update|delete|merge|with)\\b[^;]*+");
 
     private static final Set<String> TRANSACTION_METHODS = Set.of(
             "createStatement",
@@ -79,14 +75,17 @@ public final class DelayedWrite implements InvocationHandler {
     private final Connection proxy;
     private final Dialect dialect;
     private final Write write;
+    private final TransactionConnection transaction;
+    private boolean hasEnded;
 
-    private DelayedWrite(Connection handle, Field delegateField, Write write)
+    private DelayedWrite(TransactionConnection transaction, Connection handle, Field delegateField, Write write)
             throws IllegalAccessException, SQLException {
         this.handle = handle;
         this.delegateField = delegateField;
         this.target = (Connection) delegateField.get(handle);
         this.dialect = Dialect.of(handle);
         this.write = write;
+        this.transaction = transaction;
         this.proxy = (Connection)
                 Proxy.newProxyInstance(DelayedWrite.class.getClassLoader(), new Class<?>[] {Connection.class}, this);
     }
@@ -100,7 +99,7 @@ public final class DelayedWrite implements InvocationHandler {
             if (fields == null || !((List<?>) fields.openStatements().get(handle)).isEmpty()) {
                 return null;
             }
-            DelayedWrite delayed = new DelayedWrite(handle, fields.delegate(), write);
+            DelayedWrite delayed = new DelayedWrite(connection, handle, fields.delegate(), write);
             fields.delegate().set(handle, delayed.proxy);
             return delayed;
         } catch (IllegalAccessException | SQLException | RuntimeException | LinkageError unsupported) {
@@ -112,6 +111,7 @@ public final class DelayedWrite implements InvocationHandler {
     /** Stops observing the connection, without calling the write. Idempotent. */
     @SuppressWarnings("ReferenceEquality") // The pool replaces the connection of a handle that is closed
     public void end() {
+        hasEnded = true;
         if (ReflectionUtils.getField(delegateField, handle) == proxy) {
             ReflectionUtils.setField(delegateField, handle, target);
         }
@@ -120,17 +120,16 @@ public final class DelayedWrite implements InvocationHandler {
     @Override
     public @Nullable Object invoke(Object self, Method method, @Nullable Object @Nullable [] arguments)
             throws Throwable {
-        if (TRANSACTION_METHODS.contains(method.getName()) && !mayOvertake(method, arguments)) {
-            end();
-            if (dialect.abortsAfterFailure() && RollbackBehavior.of(handle).isAborted(handle, false)) {
-                write.discard();
-            } else {
-                write.run(handle);
-            }
+        Connection receiver = target;
+        if (isDataStatement(method, arguments) && RollbackBehavior.of(target).isObservable()) {
+            receiver = RollbackObserver.observe(target, this);
+        } else if (TRANSACTION_METHODS.contains(method.getName())
+                && !(dialect.abortsAfterFailure() && isDataStatement(method, arguments))) {
+            beforeUnobservedUse();
         }
         Object result;
         try {
-            result = method.invoke(target, arguments);
+            result = method.invoke(receiver, arguments);
         } catch (InvocationTargetException failure) {
             throw failure.getCause();
         }
@@ -142,12 +141,29 @@ public final class DelayedWrite implements InvocationHandler {
         return result;
     }
 
-    /** On other databases, any statement may cause a deadlock that rolls back the transaction and begins a new one. */
-    private boolean mayOvertake(Method method, @Nullable Object @Nullable [] arguments) {
-        return dialect.abortsAfterFailure()
-                && method.getName().equals("prepareStatement")
+    @Override
+    public void onRollback() {
+        transaction.hasRolledBack = true;
+    }
+
+    @Override
+    public void beforeUnobservedUse() throws SQLException {
+        if (hasEnded) {
+            return;
+        }
+        end();
+        if (dialect.abortsAfterFailure() && RollbackBehavior.of(handle).isAborted(handle, false)) {
+            write.discard();
+        } else {
+            write.run(handle);
+        }
+    }
+
+    /** Such a statement may overtake the write, provided that a rollback which it causes is noticed. */
+    private static boolean isDataStatement(Method method, @Nullable Object @Nullable [] arguments) {
+        return method.getName().equals("prepareStatement")
                 && arguments != null
                 && arguments[0] instanceof String sql
-                && DATA_STATEMENT.matcher(sql).matches();
+                && RollbackObserver.DATA_STATEMENT.matcher(sql).matches();
     }
 }

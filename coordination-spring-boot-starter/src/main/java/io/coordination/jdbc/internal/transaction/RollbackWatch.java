@@ -100,13 +100,17 @@ final class RollbackWatch {
         }
     }
 
+    private boolean isKnownRolledBack() {
+        return connection != null && (hasLostSavepoint || connection.hasRolledBack);
+    }
+
     TransactionState check() {
         isChecked = true;
+        if (isKnownRolledBack()) {
+            return TransactionState.ROLLED_BACK;
+        }
         if (!isWatching || connection == null) {
             return TransactionState.INTACT;
-        }
-        if (hasLostSavepoint) {
-            return TransactionState.ROLLED_BACK;
         }
         if (marker != null) {
             TransactionState state = marker.check().get();
@@ -133,7 +137,7 @@ final class RollbackWatch {
     @Nullable
     Supplier<TransactionState> checkWithCommit() {
         Function<List<Sql>, TransactionState> commit =
-                marker == null || hasLostSavepoint || hasReplacedMarker || requiresLiveConnection
+                marker == null || isKnownRolledBack() || hasReplacedMarker || requiresLiveConnection
                         ? null
                         : marker.commitIfIntact();
         return commit == null

@@ -176,6 +176,9 @@ public final class ThreadTransaction {
         if (hibernate != null) {
             hibernate.stopObserving();
         }
+        if (connection != null) {
+            connection.stopObserving();
+        }
     }
 
     // ---- state

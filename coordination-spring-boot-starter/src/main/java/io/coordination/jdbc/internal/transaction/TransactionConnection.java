@@ -5,6 +5,7 @@ import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
+import io.coordination.jdbc.internal.dialect.RollbackObserver;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.TransactionState;
 import io.coordination.jdbc.internal.sql.Sql;
@@ -45,9 +46,18 @@ public final class TransactionConnection {
     private final ConnectionHolder holder;
     private final @Nullable HibernateTransaction hibernate;
     private final long createdAt = System.nanoTime();
+    private final @Nullable JdbcTransactionObjectSupport managed;
     private @Nullable RollbackBehavior behavior;
+    private @Nullable ObservedBinding binding;
 
-    private TransactionConnection(ConnectionHolder holder, @Nullable HibernateTransaction hibernate) {
+    /** Set if a {@link RollbackObserver} has noticed a rollback. */
+    volatile boolean hasRolledBack;
+
+    private TransactionConnection(
+            ConnectionHolder holder,
+            @Nullable JdbcTransactionObjectSupport managed,
+            @Nullable HibernateTransaction hibernate) {
+        this.managed = managed;
         this.hibernate = hibernate;
         this.holder = holder;
     }
@@ -55,7 +65,7 @@ public final class TransactionConnection {
     static @Nullable TransactionConnection of(
             DefaultTransactionStatus status, @Nullable HibernateTransaction hibernate) {
         return status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc && jdbc.hasConnectionHolder()
-                ? new TransactionConnection(jdbc.getConnectionHolder(), hibernate)
+                ? new TransactionConnection(jdbc.getConnectionHolder(), jdbc, hibernate)
                 : null;
     }
 
@@ -70,7 +80,7 @@ public final class TransactionConnection {
                 if (found != null) {
                     return null;
                 }
-                found = new TransactionConnection(bound, null);
+                found = new TransactionConnection(bound, null, null);
             }
         }
         return found;
@@ -89,19 +99,23 @@ public final class TransactionConnection {
     public @Nullable DataSource dataSource() {
         for (Map.Entry<Object, Object> resource :
                 TransactionSynchronizationManager.getResourceMap().entrySet()) {
-            if (resource.getValue() == holder && resource.getKey() instanceof DataSource dataSource) {
+            if (resource.getValue() == boundHolder() && resource.getKey() instanceof DataSource dataSource) {
                 return dataSource;
             }
         }
         return null;
     }
 
+    private ConnectionHolder boundHolder() {
+        return binding == null ? holder : binding.observed();
+    }
+
     boolean isBound() {
-        return TransactionSynchronizationManager.getResourceMap().containsValue(holder);
+        return TransactionSynchronizationManager.getResourceMap().containsValue(boundHolder());
     }
 
     public boolean isBoundTo(DataSource dataSource) {
-        return TransactionSynchronizationManager.getResource(dataSource) == holder;
+        return TransactionSynchronizationManager.getResource(dataSource) == boundHolder();
     }
 
     /**
@@ -162,6 +176,39 @@ public final class TransactionConnection {
 
     // ---- rollbacks by the database
 
+    /**
+     * Notices rollbacks without a marker, if possible. The transaction must have just begun.
+     *
+     * @param leaveMarker runs before each use of the connection that cannot be observed
+     */
+    public void tryObserve(Runnable leaveMarker) {
+        DataSource source = isUnused() || !behavior().isObservable() ? null : dataSource();
+        if (managed != null && source != null && binding == null) {
+            binding = ObservedBinding.tryBind(managed, source, new RollbackObserver.Listener() {
+                @Override
+                public void onRollback() {
+                    hasRolledBack = true;
+                }
+
+                @Override
+                public void beforeUnobservedUse() {
+                    leaveMarker.run();
+                }
+            });
+        }
+    }
+
+    public boolean isObserved() {
+        return binding != null;
+    }
+
+    void stopObserving() {
+        if (binding != null) {
+            binding.restore();
+            binding = null;
+        }
+    }
+
     public void requireNotAborted() {
         if (isAborted(false)) {
             throw new TransactionAbortedException(
@@ -218,7 +265,7 @@ public final class TransactionConnection {
     }
 
     boolean isAborted(boolean asksServer) {
-        return ask(connection -> behavior().isAborted(connection, asksServer));
+        return hasRolledBack || ask(connection -> behavior().isAborted(connection, asksServer));
     }
 
     private <T> T ask(ConnectionCallback<T> question) {

@@ -6,6 +6,7 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockedWorkListener;
+import io.coordination.lock.internal.FenceableLease;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -44,7 +45,8 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
      * lease.
      */
     boolean check(Object source, Connection connection, Lease lease) {
-        TransactionFence.Snapshot fenced = TransactionFence.snapshotFor(lease.resource(), lease.token());
+        TransactionFence.Snapshot fenced =
+                TransactionFence.snapshotFor(lease.resource(), FenceableLease.peekToken(lease));
         try {
             if (TransactionConnection.isUnusedLazyProxy(connection)
                     || connection.getAutoCommit()

@@ -1,0 +1,133 @@
+package io.coordination.jdbc.internal.dialect;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+
+/**
+ * Notices without a round trip that MariaDB or MySQL has rolled back a transaction. They do so only with an error, which
+ * passes through these proxies even if the application catches it.
+ */
+public final class RollbackObserver {
+
+    /** One statement that neither sets a savepoint nor ends the transaction or a part of it. */
+    public static final Pattern DATA_STATEMENT =
+            Pattern.compile("(?i)\\s*+(select|insert|update|delete|merge|with)\\b[^;]*+");
+
+    public interface Listener {
+
+        void onRollback();
+
+        /** Called before a use of the connection whose rollback could not be noticed. */
+        void beforeUnobservedUse() throws SQLException;
+    }
+
+    private final Connection connection;
+    private final Listener listener;
+    private final Connection observed;
+
+    private RollbackObserver(Connection connection, Listener listener) {
+        this.connection = connection;
+        this.listener = listener;
+        this.observed = (Connection) wrap(Connection.class, connection);
+    }
+
+    public static Connection observe(Connection connection, Listener listener) {
+        return new RollbackObserver(connection, listener).observed;
+    }
+
+    /** Returns the connection behind Spring's proxies and this one, for a caller that runs no statement. */
+    static Connection bypass(Connection connection) {
+        Connection target = DataSourceUtils.getTargetConnection(connection);
+        return target instanceof Proxy && Proxy.getInvocationHandler(target) instanceof Handler handler
+                ? (Connection) handler.target
+                : connection;
+    }
+
+    private Object wrap(Class<?> type, Object target) {
+        return Proxy.newProxyInstance(
+                RollbackObserver.class.getClassLoader(), new Class<?>[] {type}, new Handler(target));
+    }
+
+    /**
+     * A procedure may handle an error itself, a batch reports only one, and a streamed or updatable result has its own.
+     * A requested rollback causes none. A savepoint counts too, because it must not enclose a later marker.
+     */
+    private static boolean mayHideRollback(Object target, String method, @Nullable Object argument)
+            throws SQLException {
+        return switch (method) {
+            case "unwrap", "prepareCall", "executeBatch", "executeLargeBatch", "rollback", "setSavepoint" -> true;
+            case "prepareStatement", "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" ->
+                (argument instanceof String sql && !DATA_STATEMENT.matcher(sql).matches())
+                        || (target instanceof Statement statement
+                                && (statement.getFetchSize() != 0
+                                        || statement.getResultSetConcurrency() == ResultSet.CONCUR_UPDATABLE));
+            default -> false;
+        };
+    }
+
+    private boolean hasRolledBack(SQLException failure) {
+        for (Throwable each : failure) {
+            if (each instanceof SQLException error
+                    && (SqlErrors.endsMySqlTransaction(error)
+                            || (SqlErrors.isLockTimeout(error) && rollsBackOnTimeout()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean rollsBackOnTimeout() {
+        try (Statement statement = connection.createStatement();
+                ResultSet setting = statement.executeQuery("select @@innodb_rollback_on_timeout")) {
+            return !setting.next() || setting.getBoolean(1);
+        } catch (SQLException unknown) {
+            return true;
+        }
+    }
+
+    private final class Handler implements InvocationHandler {
+
+        private final Object target;
+
+        Handler(Object target) {
+            this.target = target;
+        }
+
+        @Override
+        public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] arguments)
+                throws Throwable {
+            Object first = arguments == null ? null : arguments[0];
+            if (method.getName().equals("equals")) {
+                return first == proxy || target.equals(first);
+            }
+            if (mayHideRollback(target, method.getName(), first)) {
+                listener.beforeUnobservedUse();
+            }
+            try {
+                Object result = method.invoke(target, arguments);
+                return result == null ? null : observeResult(method.getReturnType(), result);
+            } catch (InvocationTargetException failure) {
+                if (failure.getCause() instanceof SQLException error && hasRolledBack(error)) {
+                    listener.onRollback();
+                }
+                throw failure.getCause();
+            }
+        }
+
+        private Object observeResult(Class<?> type, Object result) {
+            if (type == Connection.class) {
+                return observed;
+            }
+            return Statement.class.isAssignableFrom(type) ? wrap(type, result) : result;
+        }
+    }
+}
