@@ -332,8 +332,12 @@ final class ResourceLock {
             }
             return;
         }
-        storeRequest = null;
         StoreLease newStoreLease = StoreLease.of(request, granted, now);
+        if (storeRequest.wasWokenDuringAttempt()) {
+            // The hint of a new waiter may overtake the grant
+            newStoreLease.recordContention(true, now);
+        }
+        storeRequest = null;
         Waiter first = Objects.requireNonNull(waiters.queue.peek(), "a request must have a waiter");
         if (newStoreLease.isExpired(now)) {
             withdraw(request, now);

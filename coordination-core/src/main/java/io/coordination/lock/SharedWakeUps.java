@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.Internal;
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
@@ -35,6 +36,8 @@ public final class SharedWakeUps implements WakeUps {
         PUBLIC
     }
 
+    private static final Consumer<List<String>> NO_TRANSPORT = messages -> {};
+
     private final String localProcess;
     private final Reach reach;
     private volatile Consumer<List<String>> transport;
@@ -61,7 +64,7 @@ public final class SharedWakeUps implements WakeUps {
      * {@link #useLinks} is called.
      */
     public static SharedWakeUps partial(ProcessId localProcess) {
-        return new SharedWakeUps(localProcess, messages -> {}, Reach.SOME);
+        return new SharedWakeUps(localProcess, NO_TRANSPORT, Reach.SOME);
     }
 
     /**
@@ -90,6 +93,16 @@ public final class SharedWakeUps implements WakeUps {
      */
     public boolean reachesAll() {
         return reach != Reach.SOME;
+    }
+
+    /**
+     * Returns whether a wake-up could reach any other process.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean canSend() {
+        return !transport.equals(NO_TRANSPORT);
     }
 
     /**

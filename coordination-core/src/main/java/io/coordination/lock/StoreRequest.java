@@ -121,6 +121,10 @@ final class StoreRequest {
         }
     }
 
+    boolean wasWokenDuringAttempt() {
+        return wokenDuringAttempt;
+    }
+
     boolean hasResponse() {
         return failure != null || busy != null;
     }

@@ -294,7 +294,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
                 return statements.apply(jdbc, toSend);
             });
         } finally {
-            if (wakeUps != null) {
+            if (wakeUps != null && !toSend.isEmpty()) {
                 wakeUps.send(toSend.stream()
                         .map(encryption == null ? WakeUp::text : encryption::text)
                         .toList());

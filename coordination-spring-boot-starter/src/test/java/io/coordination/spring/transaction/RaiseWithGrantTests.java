@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.jdbc.StoreSource;
+import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.FenceDialect;
+import io.coordination.jdbc.internal.schema.TableFormat;
+import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
@@ -21,6 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** If the locks are in the database of the fence table, a grant raises its token. No thread enters an asynchronous lease, so nothing else would. */
 @Tag("integration")
@@ -46,6 +52,29 @@ class RaiseWithGrantTests {
         }
     }
 
+    @ParameterizedTest
+    @StoreSource(
+            value = {"POSTGRESQL, shop", "POSTGRESQL, ''", "MARIADB, shop", "MARIADB, ''", "MYSQL, shop"},
+            embeddedOnly = "POSTGRESQL")
+    void grantRespectsAnAdvisoryLock(Server server, String application) throws SQLException {
+        DataSource database = server.createDatabase();
+        try (Shop shop = Shop.start(database, Access.JDBC, List.of(), "spring.application.name=" + application);
+                Connection committing = database.getConnection()) {
+            shop.locked(seat(0), () -> {});
+            committing.setAutoCommit(false);
+            Sql lock = FenceDialect.of(Dialect.of(committing))
+                    .takeAdvisoryLock(TableFormat.digest(List.of(application, "seat", "1")));
+            new JdbcTemplate(new SingleConnectionDataSource(committing, true))
+                    .queryForList("select " + lock.text(), lock.values());
+
+            try (Lease blocked = request(shop, 1).join();
+                    Lease other = request(shop, 2).join()) {
+                assertThat(isRaised(shop, blocked)).isFalse();
+                assertThat(isRaised(shop, other)).isTrue();
+            }
+        }
+    }
+
     @Test
     void senderThatPausesBeforeTheRaiseKeepsNoRowLocked() {
         PGSimpleDataSource database = (PGSimpleDataSource) Server.POSTGRESQL.createDatabase();
@@ -53,14 +82,13 @@ class RaiseWithGrantTests {
         database.setPrepareThreshold(0);
         try (Shop shop = Shop.start(database, Access.JDBC, List.of())) {
             shop.locked(seat(0), () -> {});
-            CompletableFuture<Boolean> resume = PausingSockets.pauseBefore("advisory_key");
+            CompletableFuture<Boolean> resume = PausingSockets.pauseBefore("pg_try_advisory_xact_lock");
 
             CompletableFuture<Lease> request = request(shop, 0);
 
             try {
                 Shop.await(() -> resume.getNumberOfDependents() > 0
-                        && shop.hasRow(
-                                "coordination_lock where lock_key = '0' and owner <> '' for update skip locked"));
+                        && shop.hasRow("coordination_lock where lock_key = '0' for update skip locked"));
             } finally {
                 resume.complete(true);
             }

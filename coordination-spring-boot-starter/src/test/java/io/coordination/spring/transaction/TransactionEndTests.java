@@ -127,7 +127,8 @@ class TransactionEndTests {
 
     @ParameterizedTest
     @StoreSource(
-            value = {"POSTGRESQL, JDBC", "POSTGRESQL, JPA", "MARIADB, JDBC", "MARIADB, JPA", "MYSQL, JPA"},
+            value = {"POSTGRESQL, JDBC", "POSTGRESQL, JPA", "MARIADB, JDBC", "MARIADB, JPA", "MYSQL, JDBC", "MYSQL, JPA"
+            },
             embeddedOnly = "POSTGRESQL")
     void effectsRemainOnlyIfTheTransactionCommits(Server server, Access access) {
         try (Shop shop = Shop.start(

@@ -156,6 +156,22 @@ class ResourceLockTests extends ScriptedLockTestSupport {
     }
 
     @Test
+    void hintThatOvertakesTheGrantLimitsHandovers() {
+        lock.acquire(OPTIONS, HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
+        lock.onWakeUp(now());
+        lock.onAcquireResponse(request, grantedAnswer(request, false), now());
+        Grant grant = takeSingle(Effect.DeliverGrant.class).grant();
+        lock.acquire(OPTIONS, HOLDER, now());
+        effects.clear();
+        nowMillis += 100;
+
+        lock.onReleased(grant, now());
+
+        assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
+    }
+
+    @Test
     void localHandoversAreLimitedInTimeWhileOthersWait() {
         Grant grant = acquireGrant(OPTIONS, true);
         for (int i = 0; i < 4; i++) {

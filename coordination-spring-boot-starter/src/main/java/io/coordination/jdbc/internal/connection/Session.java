@@ -30,6 +30,12 @@ public final class Session extends JdbcTemplate {
         return dialect;
     }
 
+    /** The starter's callbacks never close their connection, so the proxy is needed only to apply a timeout. */
+    @Override
+    protected Connection createConnectionProxy(Connection target) {
+        return getQueryTimeout() < 0 ? target : super.createConnectionProxy(target);
+    }
+
     /** Returns the connection, which the caller must not close. */
     public Connection connection() {
         return connection;

@@ -161,11 +161,6 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
      */
     List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims);
 
-    /** Returns the statements of {@link #take}, for a database that {@linkplain #canSendTogether can send them with others}. */
-    default List<Sql> takeStatements(TakeRules rules, List<Claim> claims) {
-        throw new UnsupportedOperationException();
-    }
-
     /**
      * Finds the first available permit for each search in one statement, and takes it if no other request is waiting
      * for it. Returns one result for each search that found a permit, or null if this database does not support the

@@ -15,6 +15,10 @@ public enum FenceDialect {
     /** Has no advisory locks. Only H2 has the table. */
     OTHER;
 
+    static final String POSTGRES_SETTINGS =
+            "select set_config('lock_timeout', '50ms', true), set_config('enable_seqscan', 'off', true)"
+                    + PostgresDialect.KEEP_PLAN;
+
     public static FenceDialect of(Dialect dialect) {
         return dialect instanceof PostgresDialect ? POSTGRESQL : dialect instanceof MySqlDialect ? MYSQL : OTHER;
     }
@@ -41,19 +45,13 @@ public enum FenceDialect {
     }
 
     /** Returns the statements that begin the transaction of a raise. */
-    public List<String> beginStatements(Dialect.Commit commit) {
+    public List<String> beginStatements() {
         return switch (this) {
-            // With arrays, each execution would be planned again. PostgreSQL 11 has no plan_cache_mode.
             case POSTGRESQL ->
                 List.of(
                         "begin isolation level read committed",
-                        "select set_config('lock_timeout', '50ms', true), set_config('enable_seqscan', 'off', true),"
-                                + " set_config('idle_in_transaction_session_timeout', '5s', true),"
-                                + " case when current_setting('plan_cache_mode', true) is not null"
-                                + " then set_config('plan_cache_mode', 'force_generic_plan', true) end"
-                                + (commit == Dialect.Commit.DURABLE
-                                        ? ""
-                                        : ", set_config('synchronous_commit', 'off', true)"));
+                        POSTGRES_SETTINGS + ", set_config('idle_in_transaction_session_timeout', '5s', true),"
+                                + " set_config('synchronous_commit', 'off', true)");
             // The new row of an open transaction can be skipped only if it is visible
             case MYSQL -> List.of("set transaction isolation level read uncommitted", "begin");
             case OTHER -> List.of("begin");
@@ -78,23 +76,19 @@ public enum FenceDialect {
      *
      * @param names the columns, with the token last
      * @param rows their values, each followed by the {@link #advisoryKey}
-     * @param token SQL for the token of the row {@code asked}
      * @param usedAt SQL for the minimum of {@code used_at}
      */
-    public Sql raiseSql(String table, List<String> names, List<List<Object>> rows, String token, String usedAt) {
+    public Sql raiseSql(String table, List<String> names, List<List<Object>> rows, String usedAt) {
         String columns = String.join(", ", names);
-        String assignments = " token = greatest(%1$s.token, %2$s), used_at = greatest(coalesce(%1$s.used_at, 0), %3$s)"
-                .formatted(
-                        this == MYSQL ? table : "fence",
-                        this == POSTGRESQL ? "excluded.token" : this == MYSQL ? "values(token)" : token,
-                        usedAt);
+        String assignments = assignments(
+                this == MYSQL ? table : "fence",
+                this == POSTGRESQL ? "excluded.token" : this == MYSQL ? "values(token)" : "asked.token",
+                usedAt);
         String target = " (" + columns + ", used_at) ";
-        String values =
-                "asked." + String.join(", asked.", names.subList(0, names.size() - 1)) + ", " + token + ", " + usedAt;
+        String values = "asked." + String.join(", asked.", names) + ", " + usedAt;
         String select = target + "select " + values + " from (";
         // Only a case fixes the order, so that nothing is locked for a row without a token
-        String isFree = " where case when %2$s > 0 then ((%1$s for update skip locked) is not null or (%1$s) is null)"
-                .formatted("select 1 from " + table + " found where found.id = asked.id", token);
+        String isFree = " where case when asked.token > 0 then " + isUnlocked(table);
         String row = this == MYSQL
                 ? "select ? as " + String.join(", ? as ", names) + ", ? as advisory_key"
                 : "(" + "cast(? as varchar), ".repeat(names.size() - 1) + "cast(? as bigint), cast(? as varchar))";
@@ -118,6 +112,17 @@ public enum FenceDialect {
                         .add(assignments + " when not matched and asked.token > 0 then insert" + target)
                         .add("values (" + values + ")");
         };
+    }
+
+    static String assignments(String stored, String token, String usedAt) {
+        return " token = greatest(" + stored + ".token, " + token + "), used_at = greatest(coalesce(" + stored
+                + ".used_at, 0), " + usedAt + ")";
+    }
+
+    /** Returns a condition that locks the fence row for the row {@code asked}, unless another transaction has. */
+    static String isUnlocked(String table) {
+        String row = "select 1 from " + table + " found where found.id = asked.id";
+        return "((" + row + " for update skip locked) is not null or (" + row + ") is null)";
     }
 
     public boolean hasAdvisoryLocks() {

@@ -206,12 +206,7 @@ record MySqlDialect() implements Dialect {
         return query(jdbc, readTakenSql(rules, claims), LeaseRow::mapRow);
     }
 
-    @Override
-    public List<Sql> takeStatements(TakeRules rules, List<Claim> claims) {
-        return List.of(takeSql(rules, claims, now()), readTakenSql(rules, claims));
-    }
-
-    private static Sql takeSql(TakeRules rules, List<Claim> claims, String tokenBase) {
+    static Sql takeSql(TakeRules rules, List<Claim> claims, String tokenBase) {
         String row = "(" + rules.row("?, ?, ?, ?, ?, ?", tokenBase, "?") + ")";
         return new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
                 .addEach(claims, ", ", claim -> new Sql(row, claim.values()))

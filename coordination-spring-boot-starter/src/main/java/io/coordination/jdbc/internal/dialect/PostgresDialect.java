@@ -67,6 +67,10 @@ public record PostgresDialect() implements Dialect {
     private static final String REPLAN =
             ", case when current_setting('plan_cache_mode', true) is not null then set_config('plan_cache_mode', 'force_custom_plan', true) end";
 
+    /** With arrays, each execution would be planned again. */
+    static final String KEEP_PLAN =
+            ", case when current_setting('plan_cache_mode', true) is not null then set_config('plan_cache_mode', 'force_generic_plan', true) end";
+
     /** Commits without waiting for a flush. A later durable commit also flushes this commit. */
     private static final String ASYNCHRONOUS_COMMIT = ", set_config('synchronous_commit', 'off', true)";
 
@@ -109,13 +113,8 @@ public record PostgresDialect() implements Dialect {
         if (!taken.isEmpty()) {
             return taken;
         }
-        Sql upsert = takeAllSql(rules, claims);
+        Sql upsert = takeAllSql(rules, claims, LeaseRow.columns(now()));
         return jdbc.query(upsert.text(), LeaseRow::mapRow, upsert.values());
-    }
-
-    @Override
-    public List<Sql> takeStatements(TakeRules rules, List<Claim> claims) {
-        return List.of(takeAllSql(rules, claims));
     }
 
     /**
@@ -137,14 +136,14 @@ public record PostgresDialect() implements Dialect {
                 claim.values());
     }
 
-    private Sql takeAllSql(TakeRules rules, List<Claim> claims) {
+    Sql takeAllSql(TakeRules rules, List<Claim> claims, String result) {
         return new Sql(
                 "insert into " + rules.table() + " as held " + rules.columns() + " select "
                         + rules.row("id, lock_name, lock_key, owner, ticket, thread", now(), "lease")
                         + " from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as bigint[]), cast(? as text[]),"
                         + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
                         + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + UPSERT_ASSIGNMENTS
-                        + " returning " + LeaseRow.columns(now()),
+                        + " returning " + result,
                 claims.get(0).headroom(),
                 toTextArray(claims, Claim::id),
                 toTextArray(claims, Claim::name),
@@ -184,7 +183,7 @@ public record PostgresDialect() implements Dialect {
     @Override
     public List<Sql> updateAndRead(Sql update, String columns, Sql query) {
         return List.of(
-                new Sql("select " + LOCK_TIMEOUT + USE_INDEX + ASYNCHRONOUS_COMMIT),
+                new Sql("select " + LOCK_TIMEOUT + USE_INDEX + ASYNCHRONOUS_COMMIT + KEEP_PLAN),
                 update.add(" returning " + columns));
     }
 

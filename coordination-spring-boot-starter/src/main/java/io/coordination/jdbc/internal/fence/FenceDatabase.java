@@ -259,6 +259,11 @@ public final class FenceDatabase implements AutoCloseable {
         return known != null && known.origin().isKnown() && known.origin().equals(Origin.of(source));
     }
 
+    /** Whether the connection is already known to have {@linkplain Access#DIRECT direct access}. */
+    boolean isDirect(Connection physical) {
+        return accesses.get(physical) == Access.DIRECT && isKnown();
+    }
+
     Access access(Session caller) {
         Setup former = latest;
         // Behind a data source of an unknown kind, only another login shows that the pool may have been replaced

@@ -6,22 +6,21 @@ import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.FenceDialect;
+import io.coordination.jdbc.internal.dialect.FencedGrant;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.schema.RowSweep;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.sql.Sql;
-import io.coordination.lock.FencingToken;
+import io.coordination.jdbc.internal.sql.TakeRules;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -85,9 +84,11 @@ public record FenceRows(
 
     /** Returns parts that fit into one statement. */
     static List<List<LeaseFence>> split(List<LeaseFence> fences) {
-        return IntStream.iterate(0, from -> from < fences.size(), from -> from + MAX_ROWS)
-                .mapToObj(from -> fences.subList(from, Math.min(fences.size(), from + MAX_ROWS)))
-                .toList();
+        List<List<LeaseFence>> parts = new ArrayList<>();
+        for (int from = 0; from < fences.size(); from += MAX_ROWS) {
+            parts.add(fences.subList(from, Math.min(fences.size(), from + MAX_ROWS)));
+        }
+        return parts;
     }
 
     /** Returns the rows as the caller's transaction sees them. */
@@ -116,9 +117,7 @@ public record FenceRows(
         Map<String, FenceRow> rows = new HashMap<>();
         for (Sql sql : queries) {
             statements.query(sql, (row, index) -> {
-                rows.put(
-                        row.getString(1),
-                        new FenceRow(row.getLong(2), row.getLong(3), row.getLong(4) / 1000 - row.getLong(3)));
+                rows.put(row.getString(1), FenceRow.read(row, 2));
                 return index;
             });
         }
@@ -130,7 +129,7 @@ public record FenceRows(
         List<List<Object>> rows = fences.stream()
                 .map(fence -> raiseValues(fence.lease.resource(), fence.token()))
                 .toList();
-        List<Sql> queries = new ArrayList<>(raiseSql(rows, "asked.token"));
+        List<Sql> queries = new ArrayList<>(raiseSql(rows));
         if (fenceDialect().runsPartialRequests()) {
             // The raise does not return the rows that it skips
             queries.add(0, readSql(ids(fences)));
@@ -138,30 +137,36 @@ public record FenceRows(
         return changeOutside(jdbc, statements -> collect(statements, queries));
     }
 
-    /** Adds a raise for the requests that the preceding statements grant. */
-    Map<String, FenceRow> raiseGranted(Statements statements, String lockTable, Collection<LeaseRequest> requests) {
-        if (fenceDialect().runsPartialRequests()) {
-            statements.execute(new Sql("commit"));
-            fenceDialect().beginStatements(Dialect.Commit.MAY_BE_LOST).forEach(sql -> statements.execute(new Sql(sql)));
-        }
-        // Only the database knows the tokens yet, so the tickets take their place
-        List<List<Object>> rows = requests.stream()
-                .map(request -> raiseValues(request.resource(), request.ticket().micros()))
-                .toList();
-        String token = "(select token_base * " + FencingToken.BLOCK + " from " + lockTable
-                + " held where held.id = asked.id and held.ticket = asked.token)";
-        return collect(statements, raiseSql(rows, token));
+    /** @param locks by their id */
+    FencedGrant toGrant(TakeRules rules, Map<String, LeaseRequest> locks) {
+        Sql digest = format.application().isEmpty()
+                ? new Sql("case asked.id ")
+                        .addEach(
+                                locks.entrySet(),
+                                " ",
+                                lock -> new Sql(
+                                        "when ? then ?",
+                                        lock.getKey(),
+                                        LeaseFence.digest(
+                                                application, lock.getValue().resource())))
+                        .add(" end")
+                : new Sql("asked.id");
+        return new FencedGrant(rules, table, raisedUsedAt(), digest);
+    }
+
+    private String raisedUsedAt() {
+        return nowMillis() + " - " + FenceRow.RAISE_AGE_MILLIS;
     }
 
     /** Fails if a raise would, and stores nothing. */
     void probeRaise(Session jdbc) {
-        List<Sql> queries = raiseSql(List.of(raiseValues(Resource.named("probe"), 0)), "asked.token");
+        List<Sql> queries = raiseSql(List.of(raiseValues(Resource.named("probe"), 0)));
         changeOutside(jdbc, statements -> collect(statements, queries));
     }
 
-    private List<Sql> raiseSql(List<List<Object>> rows, String token) {
+    private List<Sql> raiseSql(List<List<Object>> rows) {
         List<String> names = toRow(Resource.named("any"), 0).columns();
-        Sql raise = fenceDialect().raiseSql(table, names, rows, token, nowMillis() + " - " + FenceRow.RAISE_AGE_MILLIS);
+        Sql raise = fenceDialect().raiseSql(table, names, rows, raisedUsedAt());
         List<String> ids = rows.stream().map(row -> (String) row.get(0)).toList();
         return fenceDialect().withResult(raise, columns(), readSql(ids));
     }
@@ -175,7 +180,7 @@ public record FenceRows(
     /** If a crash loses a token, its check fails. */
     private static <T> T changeOutside(Session jdbc, Function<Statements, T> change) {
         return Statements.runInTransaction(
-                jdbc, dialect -> FenceDialect.of(dialect).beginStatements(Dialect.Commit.MAY_BE_LOST), change);
+                jdbc, dialect -> FenceDialect.of(dialect).beginStatements(), change);
     }
 
     /**
@@ -184,12 +189,11 @@ public record FenceRows(
      */
     Sql checkSql(List<LeaseFence> fences) {
         Dialect dialect = format.dialect();
-        List<String> ids = ids(fences);
         // With an array, PostgreSQL plans each execution again
         return new Sql(updatePrefix() + commitAssignment() + ", token = ")
                 .add(valueById(fences, LeaseFence::token))
                 .add(" where ")
-                .add(ids.size() == 1 ? new Sql("id = ?", ids.get(0)) : dialect.in("id", ids))
+                .add(fences.size() == 1 ? new Sql("id = ?", id(fences.get(0))) : dialect.in("id", ids(fences)))
                 .add(" and token between ")
                 .add(valueById(fences, LeaseFence::lowestValidToken))
                 .add(" and ")

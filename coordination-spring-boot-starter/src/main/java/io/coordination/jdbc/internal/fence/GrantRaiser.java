@@ -2,8 +2,8 @@ package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
-import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.FenceDialect;
+import io.coordination.jdbc.internal.dialect.FencedGrant;
+import io.coordination.jdbc.internal.dialect.RollbackBehavior;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.sql.Claim;
 import io.coordination.jdbc.internal.sql.LeaseRow;
@@ -14,10 +14,10 @@ import io.coordination.lock.internal.FenceableLease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -32,6 +32,10 @@ public final class GrantRaiser {
 
     private static final int MAX_ENTRIES = 10_000;
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
+
+    private static final int FIRST_FENCE_COLUMN = 8;
+
+    private record Taken(LeaseRow lock, FenceRow fence) {}
 
     private final Set<String> fencedNames = ConcurrentHashMap.newKeySet();
     private final Map<Resource, LeaseFence.Raise> raises = new ConcurrentHashMap<>();
@@ -62,7 +66,7 @@ public final class GrantRaiser {
     /** Tries to acquire the locks, and returns their rows. Returns null if the caller must do that without a raise. */
     public @Nullable List<LeaseRow> tryTake(
             Session jdbc, TakeRules rules, List<LeaseRequest> requests, List<Claim> claims) {
-        Map<String, LeaseRequest> fenced = new TreeMap<>();
+        Map<String, LeaseRequest> fenced = new HashMap<>();
         for (int i = 0; i < requests.size(); i++) {
             if (fencedNames.contains(requests.get(i).resource().name())) {
                 fenced.put(claims.get(i).id(), requests.get(i));
@@ -75,9 +79,16 @@ public final class GrantRaiser {
         try {
             // Between two round trips, a paused process would keep the rows of its locks
             FenceRows rows = jdbc.dialect().canSendTogether(jdbc) ? target.raisableRowsOn(jdbc) : null;
-            return rows == null ? null : take(jdbc, rules, claims, rows, fenced);
+            return rows == null || !rows.format().columnSuffix().equals(rules.columnSuffix())
+                    ? null
+                    : take(jdbc, rules, claims, rows, fenced);
         } catch (DataAccessException failure) {
-            pausedUntil = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
+            // On MariaDB, a locked row has cost no wait
+            if (!SqlErrors.isRetryable(failure)
+                    && !(SqlErrors.isLockConflict(failure)
+                            && jdbc.ask(RollbackBehavior::of) == RollbackBehavior.MARIADB)) {
+                pausedUntil = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
+            }
             if (SqlErrors.isConnectionFailure(failure)) {
                 throw failure;
             }
@@ -88,28 +99,40 @@ public final class GrantRaiser {
 
     private List<LeaseRow> take(
             Session jdbc, TakeRules rules, List<Claim> claims, FenceRows rows, Map<String, LeaseRequest> fenced) {
-        List<LeaseRow> taken = new ArrayList<>();
-        List<Claim> sorted =
-                claims.stream().sorted(Comparator.comparing(Claim::id)).toList();
-        Map<String, FenceRow> raised = Statements.runInTransaction(
-                jdbc, dialect -> FenceDialect.of(dialect).beginStatements(Dialect.Commit.DURABLE), statements -> {
-                    jdbc.dialect()
-                            .takeStatements(rules, sorted)
-                            .forEach(sql ->
-                                    statements.query(sql, (row, index) -> taken.add(LeaseRow.mapRow(row, index))));
-                    return rows.raiseGranted(statements, rules.table(), fenced.values());
-                });
+        List<Claim> sorted = new ArrayList<>(claims);
+        sorted.sort(Comparator.comparing(Claim::id));
+        List<Claim> raised = new ArrayList<>(sorted);
+        raised.removeIf(claim -> !fenced.containsKey(claim.id()));
+        FencedGrant.Steps steps = jdbc.ask(open -> rows.toGrant(rules, fenced).toSteps(open, sorted, raised));
+        List<Taken> results = steps.begin().isEmpty()
+                ? send(new Statements(jdbc), steps)
+                : Statements.runInTransaction(jdbc, dialect -> steps.begin(), statements -> add(statements, steps));
         clearIfFull();
-        for (LeaseRow lock : taken) {
-            LeaseRequest request = fenced.get(lock.id());
-            FenceRow row = raised.get(lock.id());
+        List<LeaseRow> taken = new ArrayList<>();
+        for (Taken result : results) {
+            taken.add(result.lock());
+            LeaseRequest request = fenced.get(result.lock().id());
             if (request != null
-                    && row != null
-                    && LeaseRow.timeMicros(lock.owner()) == request.ticket().micros()) {
-                keep(request.resource(), new LeaseFence.Raise(rows.location(), row, System.nanoTime()));
+                    && LeaseRow.timeMicros(result.lock().owner())
+                            == request.ticket().micros()) {
+                keep(request.resource(), new LeaseFence.Raise(rows.location(), result.fence(), System.nanoTime()));
             }
         }
         return taken;
+    }
+
+    private static List<Taken> send(Statements statements, FencedGrant.Steps steps) {
+        List<Taken> results = add(statements, steps);
+        statements.send();
+        return results;
+    }
+
+    private static List<Taken> add(Statements statements, FencedGrant.Steps steps) {
+        int last = steps.statements().size() - 1;
+        steps.statements().subList(0, last).forEach(statements::execute);
+        return statements.query(
+                steps.statements().get(last),
+                (row, index) -> new Taken(LeaseRow.mapRow(row, index), FenceRow.read(row, FIRST_FENCE_COLUMN)));
     }
 
     private void keep(Resource resource, LeaseFence.Raise raise) {

@@ -10,6 +10,7 @@ import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.runtime.Workers;
 import java.sql.Connection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +47,12 @@ public final class TokenRaiser {
     }
 
     List<LeaseFence> fencesOf(List<FenceableLease> leases) {
-        return leases.stream()
-                .map(lease -> lease.<LeaseFence>fenceState(previous ->
-                        previous == null ? grants.createFence(lease, database) : previous.handOverTo(lease)))
-                .toList();
+        List<LeaseFence> fences = new ArrayList<>();
+        for (FenceableLease lease : leases) {
+            fences.add(lease.<LeaseFence>fenceState(
+                    previous -> previous == null ? grants.createFence(lease, database) : previous.handOverTo(lease)));
+        }
+        return fences;
     }
 
     /** For a thread without a transaction. */
@@ -102,9 +105,9 @@ public final class TokenRaiser {
 
     List<LeaseFence> unraised(List<LeaseFence> fences) {
         FenceRows rows = database.rows();
-        return fences.stream()
-                .filter(fence -> rows == null || !fence.isRaisedIn(rows.location()))
-                .toList();
+        List<LeaseFence> unraised = new ArrayList<>(fences);
+        unraised.removeIf(fence -> rows != null && fence.isRaisedIn(rows.location()));
+        return unraised;
     }
 
     private void raise(List<LeaseFence> fences) {

@@ -17,7 +17,9 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.lock.internal.FenceableLease;
 import java.sql.Connection;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.TransientDataAccessResourceException;
@@ -167,6 +168,12 @@ public final class TransactionFence {
 
     /** Runs the first step of fencing. Returns false if the transaction cannot be fenced. */
     private boolean prepare(List<LeaseFence> added) {
+        if (!connection.isUnused()
+                && database.isDirect(connection.physical())
+                && database.isUsedBy(transaction)
+                && raiser.unraised(added).isEmpty()) {
+            return true;
+        }
         if (database.isKnown() || connection.isUnused() || transaction.isReadOnly()) {
             raiser.tryRaise(added);
         }
@@ -209,10 +216,9 @@ public final class TransactionFence {
 
     private void add(List<LeaseFence> added) {
         if (!transaction.isReadOnly()) {
-            FenceRows.split(added.stream()
-                            .filter(fence -> fence.lease.state() == LeaseState.LOST)
-                            .toList())
-                    .forEach(this::requireNoSuccessor);
+            List<LeaseFence> lost = new ArrayList<>(added);
+            lost.removeIf(fence -> fence.lease.state() != LeaseState.LOST);
+            FenceRows.split(lost).forEach(this::requireNoSuccessor);
             added.forEach(LeaseFence::requireCurrent);
         }
         added.forEach(fence -> fences.put(fence, UNKNOWN_WRITES));
@@ -312,9 +318,8 @@ public final class TransactionFence {
         isCheckScheduled = false;
         // Another thread has taken over such a lease, and has closed it
         fences.keySet().removeIf(fence -> fence.lease.isReleased() && fence.lease.isAcquiredByCallingThread());
-        List<LeaseFence> checked = fences.keySet().stream()
-                .sorted(Comparator.comparing(fence -> fence.digest))
-                .toList();
+        List<LeaseFence> checked = new ArrayList<>(fences.keySet());
+        checked.sort(Comparator.comparing(fence -> fence.digest));
         checked.forEach(LeaseFence::beforeCommit);
         transaction.register(new TransactionSynchronization() {
             @Override
@@ -322,7 +327,9 @@ public final class TransactionFence {
                 checked.forEach(LeaseFence::afterCommit);
             }
         });
-        raiser.tryRaise(checked.stream().filter(fence -> fence.raise != null).toList());
+        List<LeaseFence> raised = new ArrayList<>(checked);
+        raised.removeIf(fence -> fence.raise == null);
+        raiser.tryRaise(raised);
         checked.forEach(LeaseFence::requireCurrent);
         if (checked.isEmpty() || connection.isUnused()) {
             return;
@@ -335,12 +342,13 @@ public final class TransactionFence {
             }
             boolean isStrict =
                     FenceDialect.of(jdbc.dialect()).isStrict(jdbc.ask(open -> IsolationLevels.of(dataSource, open)));
-            checked.stream()
-                    .collect(Collectors.groupingBy(fence ->
-                            GUARDED.getOrDefault(fence.key, transaction) == transaction ? access : Access.NONE))
-                    .forEach((kind, group) -> FenceRows.split(group)
-                            .forEach(part ->
-                                    new TokenCheck(database, raiser, transaction, part).run(jdbc, kind, isStrict)));
+            Map<Access, List<LeaseFence>> groups = new EnumMap<>(Access.class);
+            for (LeaseFence fence : checked) {
+                Access kind = GUARDED.getOrDefault(fence.key, transaction) == transaction ? access : Access.NONE;
+                groups.computeIfAbsent(kind, unused -> new ArrayList<>()).add(fence);
+            }
+            groups.forEach((kind, group) -> FenceRows.split(group)
+                    .forEach(part -> new TokenCheck(database, raiser, transaction, part).run(jdbc, kind, isStrict)));
             return access;
         });
         checked.forEach(fence -> fence.hasCommitted = true);

@@ -42,16 +42,19 @@ public final class FailureIsolation {
     /** Returns a completed future for each request. The statements must be safe to repeat. */
     public <R, A> List<CompletableFuture<A>> run(
             List<R> requests, Function<R, Resource> resourceOf, Function<List<R>, List<A>> statements) {
-        List<Request<R, A>> allRequests = requests.stream()
-                .map(request -> new Request<>(request, resourceOf.apply(request), new CompletableFuture<A>()))
-                .toList();
+        List<Request<R, A>> allRequests = new ArrayList<>();
+        List<CompletableFuture<A>> results = new ArrayList<>();
+        List<Resource> suspects = new ArrayList<>();
+        for (R each : requests) {
+            Request<R, A> request = new Request<>(each, resourceOf.apply(each), new CompletableFuture<>());
+            allRequests.add(request);
+            results.add(request.result());
+            if (blockedResources.contains(request.resource())) {
+                suspects.add(request.resource());
+            }
+        }
         try {
-            List<Request<R, A>> remaining = rejectBlocked(
-                    allRequests,
-                    allRequests.stream()
-                            .map(Request::resource)
-                            .filter(blockedResources::contains)
-                            .toList());
+            List<Request<R, A>> remaining = suspects.isEmpty() ? allRequests : rejectBlocked(allRequests, suspects);
             DataAccessException failure = tryExecute(remaining, statements);
             if (failure != null) {
                 isolate(remaining, statements, failure, System.nanoTime() + timeout.toNanos());
@@ -59,7 +62,7 @@ public final class FailureIsolation {
         } catch (DataAccessException databaseFailure) {
             fail(allRequests, databaseFailure);
         }
-        return allRequests.stream().map(Request::result).toList();
+        return results;
     }
 
     private <R, A> void isolate(

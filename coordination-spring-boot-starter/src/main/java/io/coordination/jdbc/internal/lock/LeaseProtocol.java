@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
@@ -41,6 +42,7 @@ public final class LeaseProtocol {
     private final WaiterRows waiters;
     private final boolean wakeUpsReachAllInstances;
     private final BooleanSupplier receivesWaiterNotifications;
+    private final BooleanSupplier canWake;
 
     /** The tickets of this store that may have a row in a queue. */
     private final Set<Waiter> queued = ConcurrentHashMap.newKeySet();
@@ -56,6 +58,7 @@ public final class LeaseProtocol {
     public LeaseProtocol(LockRows rows, @Nullable SharedWakeUps wakeUps, GrantRaiser raiser) {
         this.raiser = raiser;
         this.rows = rows;
+        this.canWake = () -> wakeUps != null && wakeUps.canSend();
         this.waiters = new WaiterRows(rows);
         this.wakeUpsReachAllInstances = wakeUps != null && wakeUps.reachesAll();
         this.receivesWaiterNotifications = () -> wakeUps != null && wakeUps.reachesAll() && wakeUps.isReceiving();
@@ -152,16 +155,12 @@ public final class LeaseProtocol {
         List<String> tickets = byId.values().stream()
                 .map(release -> rows.encode(release.ticket()))
                 .toList();
+        Consumer<LeaseRow> wakeNext = row -> wakeUps.add(new WakeUp(
+                row.waiterState() < LeaseRow.QUEUED ? SharedWakeUps.EVERYBODY : LeaseRow.parseProcess(row.next()),
+                Objects.requireNonNull(byId.get(row.id())).resource(),
+                !LeaseRow.canDecrypt(row.next())));
         boolean isDone = rows.releaseWithoutQueue(
-                jdbc,
-                List.copyOf(byId.keySet()),
-                tickets,
-                row -> wakeUps.add(new WakeUp(
-                        row.waiterState() < LeaseRow.QUEUED
-                                ? SharedWakeUps.EVERYBODY
-                                : LeaseRow.parseProcess(row.next()),
-                        Objects.requireNonNull(byId.get(row.id())).resource(),
-                        !LeaseRow.canDecrypt(row.next()))));
+                jdbc, List.copyOf(byId.keySet()), tickets, canWake.getAsBoolean() ? wakeNext : null);
         for (int attempt = 0; !isDone; attempt++) {
             if (attempt == HAND_OVER_ATTEMPTS) {
                 throw new ConcurrencyFailureException(

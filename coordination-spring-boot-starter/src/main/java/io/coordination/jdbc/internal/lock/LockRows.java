@@ -20,6 +20,7 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import io.coordination.lock.internal.RequestDeadline;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -170,15 +170,18 @@ public final class LockRows {
     /**
      * Releases the leases of these tickets in one round trip, except where several instances wait.
      *
-     * @param onReserved receives the rows that are now free and have a next waiter
+     * @param onReserved receives the rows that are now free and have a next waiter; null if that waiter cannot be woken
      * @return whether all tickets are known to be released
      */
-    boolean releaseWithoutQueue(Session jdbc, List<String> ids, List<String> tickets, Consumer<LeaseRow> onReserved) {
+    boolean releaseWithoutQueue(
+            Session jdbc, List<String> ids, List<String> tickets, @Nullable Consumer<LeaseRow> onReserved) {
         Sql update = new Sql(update() + "owner = '', lease_until = " + now)
                 .add(heldByCondition(ids, tickets))
                 .add(" and others_wait = 0");
-        if (!dialect.canSendTogether(jdbc)) {
-            return dialect.update(jdbc, update.add(" and next_ticket = 0"), Commit.MAY_BE_LOST) == ids.size();
+        if (onReserved == null || !dialect.canSendTogether(jdbc)) {
+            return dialect.update(
+                            jdbc, update.add(onReserved == null ? "" : " and next_ticket = 0"), Commit.MAY_BE_LOST)
+                    == ids.size();
         }
         List<Sql> steps = dialect.updateAndRead(
                 update, LeaseRow.columns(now), select(dialect.in("id", ids)).add(" and owner = ''"));
@@ -192,9 +195,10 @@ public final class LockRows {
 
     private Sql heldByCondition(List<String> ids, List<String> tickets) {
         // Match id and ticket as a pair, because one ticket may hold one permit of a lock while waiting for another
-        List<String> pairs = IntStream.range(0, ids.size())
-                .mapToObj(i -> ids.get(i) + tickets.get(i))
-                .toList();
+        List<String> pairs = new ArrayList<>();
+        for (int i = 0; i < ids.size(); i++) {
+            pairs.add(ids.get(i) + tickets.get(i));
+        }
         return new Sql(" where ").add(dialect.in("id", ids)).add(" and ").add(dialect.in("concat(id, owner)", pairs));
     }
 
@@ -328,7 +332,9 @@ public final class LockRows {
     }
 
     private static Map<String, LeaseRow> rowsById(List<LeaseRow> rows) {
-        return rows.stream().collect(Collectors.toMap(LeaseRow::id, Function.identity()));
+        Map<String, LeaseRow> byId = new HashMap<>();
+        rows.forEach(row -> byId.put(row.id(), row));
+        return byId;
     }
 
     /** Truncates a thread name, and replaces the characters that databases may reject. */

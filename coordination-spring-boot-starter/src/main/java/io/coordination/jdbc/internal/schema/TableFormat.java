@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.support.rowset.ResultSetWrappingSqlRowSetMetaData;
 
@@ -81,9 +80,11 @@ public record TableFormat(Dialect dialect, String application, Charset charset) 
 
     /** Prepends the given application-specific value to the strings, unless all applications share the rows. */
     List<String> withApplicationPrefix(String first, List<String> parts) {
-        return application.isEmpty()
-                ? parts
-                : Stream.concat(Stream.of(first), parts.stream()).toList();
+        List<String> all = new ArrayList<>(parts);
+        if (!application.isEmpty()) {
+            all.add(0, first);
+        }
+        return all;
     }
 
     /** Returns the suffix for the column list of an insert. */

@@ -24,7 +24,9 @@ public final class Sql {
 
     /** Returns the value for a parameter that is an array of texts. */
     public static <T> String[] toTextArray(List<T> items, Function<T, String> text) {
-        return items.stream().map(text).toArray(String[]::new);
+        String[] texts = new String[items.size()];
+        Arrays.setAll(texts, index -> text.apply(items.get(index)));
+        return texts;
     }
 
     public Sql add(String part, Object... parameters) {
@@ -34,7 +36,9 @@ public final class Sql {
     }
 
     public Sql add(Sql part) {
-        return add(part.text(), part.values());
+        text.append(part.text);
+        values.addAll(part.values);
+        return this;
     }
 
     /** Appends an SQL fragment for each item, joined by the separator. */

@@ -8,6 +8,7 @@ import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.FencingListener;
 import io.coordination.runtime.SanitizingLogger;
 import java.sql.Connection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -142,9 +143,9 @@ public final class TransactionFences implements FencingListener, TransactionFenc
     }
 
     private static List<FenceableLease> fenced(List<FenceableLease> leases) {
-        return leases.isEmpty()
-                ? leases
-                : leases.stream().filter(FenceableLease::isFenced).toList();
+        List<FenceableLease> fenced = new ArrayList<>(leases);
+        fenced.removeIf(lease -> !lease.isFenced());
+        return fenced;
     }
 
     private void fence(
