@@ -4,7 +4,7 @@ import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +59,7 @@ final class Grant implements WaitOutcome {
     boolean isConfined;
 
     private volatile @Nullable Object fenceState;
+    private @Nullable Object predecessorFenceState;
 
     /** Whether the application has asked for the token. */
     volatile boolean isTokenExposed;
@@ -99,16 +100,16 @@ final class Grant implements WaitOutcome {
         }
     }
 
-    @Nullable
-    Object predecessorFenceState() {
-        Grant previous = storeLease.previous;
-        return previous != null && previous.handOverCount + 1 == handOverCount ? previous.fenceState : null;
+    /** Called before this grant is delivered. */
+    void succeed(Grant predecessor) {
+        predecessorFenceState = predecessor.fenceState;
     }
 
-    Object fenceState(Supplier<?> factory) {
+    Object fenceState(Function<@Nullable Object, Object> factory) {
         synchronized (this) {
             if (fenceState == null) {
-                fenceState = factory.get();
+                fenceState = factory.apply(predecessorFenceState);
+                predecessorFenceState = null;
             }
             return fenceState;
         }

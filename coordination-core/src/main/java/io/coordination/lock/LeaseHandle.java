@@ -138,7 +138,7 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
     @Override
     @SuppressWarnings("unchecked") // a manager has one listener
     public <T> T fenceState(Function<@Nullable T, T> factory) {
-        return (T) grant.fenceState(() -> factory.apply((T) grant.predecessorFenceState()));
+        return (T) grant.fenceState(previous -> factory.apply((T) previous));
     }
 
     @Override

@@ -144,16 +144,21 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     }
 
     private boolean needsQuickPolls() {
-        return !(wakeUps.reachesAll() && wakeUps.isReceiving())
-                && awaited.keySet().stream().anyMatch(lock -> !lock.name().equals(LEADER_LOCK));
+        return !(wakeUps.reachesAll() && wakeUps.isReceiving()) && hasCallers();
+    }
+
+    private boolean hasCallers() {
+        return awaited.keySet().stream().anyMatch(lock -> !lock.name().equals(LEADER_LOCK));
     }
 
     /** The pause grows with the wait and with the number of locks, which bounds the load on the store. */
     private void schedulePoll() {
-        if (!awaited.isEmpty()) {
+        if (hasCallers()) {
             long pause = Math.max((time.nanos() - refusedAt) / 10, MIN_PAUSE.toNanos() * awaited.size());
             polling.requestAfter(
                     pause < MAX_PAUSE.toNanos() && needsQuickPolls() ? Duration.ofNanos(pause) : MAX_PAUSE);
+        } else if (!awaited.isEmpty()) {
+            polling.requestAfter(PAUSE_WITH_WAKE_UPS.minusNanos(time.nanos() - polledAt));
         }
     }
 

@@ -204,8 +204,9 @@ final class ResourceLock {
         StoreLease storeLease = endedGrant.storeLease;
         Waiter next = waiters.queue.peek();
         if (next != null && endedGrant.canHandOverTo(next, now)) {
-            storeLease.handOver(endedGrant);
+            storeLease.handOver();
             grantTo(waiters.queue.remove(), storeLease, now);
+            Objects.requireNonNull(grant).succeed(endedGrant);
         } else if (next == null && fastPath != null && fastPath.tryRelease(resource, storeLease.ticket)) {
             grant = null;
         } else {

@@ -24,9 +24,6 @@ final class StoreLease {
     private final long tokenBase;
     private volatile Moment leaseStart;
     private @Nullable Moment contendedSince;
-    /** The grant that has last handed this lease over. */
-    volatile @Nullable Grant previous;
-
     private short handOvers;
     private byte contendedHandOvers;
     private long renewalDue;
@@ -86,8 +83,7 @@ final class StoreLease {
                 && !mustYield(now);
     }
 
-    void handOver(Grant ended) {
-        previous = ended;
+    void handOver() {
         handOvers++;
         if (contendedSince != null) {
             contendedHandOvers++;

@@ -46,6 +46,7 @@ class HandOverFencingTests {
             new Pair(shop).exposedTokenCausesARaise();
             new Pair(shop).unconfirmedCommitCausesARaise(server);
             new Pair(shop).oldSnapshotIsRefused();
+            new Pair(shop).commitThatCannotWriteTheRowSucceeds();
         }
     }
 
@@ -127,6 +128,20 @@ class HandOverFencingTests {
                             })))
                     .isInstanceOf(StaleSnapshotException.class);
             next.join().close();
+        }
+
+        @SuppressWarnings("try") // the frame exists only to be closed
+        void commitThatCannotWriteTheRowSucceeds() {
+            try (Lease second = handOver();
+                    LeaseFrame frame = second.enter()) {
+                shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ)
+                        .executeWithoutResult(status -> shop.deposit(
+                                id,
+                                () -> shop.outside.update(
+                                        "update coordination_fence set used_at = used_at + 1 where lock_key = ?",
+                                        "" + id)));
+            }
+            assertThat(shop.committedBalance(id)).isEqualTo(2);
         }
 
         private Lease handOver() {

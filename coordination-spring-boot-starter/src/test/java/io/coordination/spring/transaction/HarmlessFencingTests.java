@@ -154,7 +154,8 @@ class HarmlessFencingTests {
         TransactionTemplate inner = shop.transaction(TransactionDefinition.ISOLATION_DEFAULT);
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         AtomicInteger checkedRows = new AtomicInteger();
-        observed.listener.set(sql -> checkedRows.addAndGet(StringUtils.countOccurrencesOf(sql, "when ? then")));
+        // A check of several rows names each of them three times
+        observed.listener.set(sql -> checkedRows.addAndGet(StringUtils.countOccurrencesOf(sql, "when ? then") / 3));
         shop.inTransaction(() -> {
             for (int i = 0; i < 40; i++) {
                 accounts.run(Shop.newId(), () -> inner.executeWithoutResult(status -> {}));

@@ -25,9 +25,13 @@ class ObservedConnectionTests {
     @StoreSource({"MARIADB", "MYSQL"})
     void onlyLostWorkFailsTheCommit(Server server) {
         try (Shop shop = Shop.start(server.createDatabase(), Access.JDBC, List.of())) {
-            shop.outside.execute("create procedure give_up() rollback");
+
             assertAborted(shop, () -> shop.jdbc.execute("rollback"));
-            assertAborted(shop, () -> shop.jdbc.update("call give_up()"));
+            // The embedded MariaDB cannot store procedures
+            if (server == Server.MYSQL) {
+                shop.outside.execute("create procedure give_up() rollback");
+                assertAborted(shop, () -> shop.jdbc.update("call give_up()"));
+            }
             assertAborted(
                     shop,
                     () -> shop.jdbc.execute((Statement statement) -> {

@@ -49,6 +49,7 @@ final class BoxOfficeSimulation {
     private final Set<String> published = new HashSet<>();
     private final ArrayDeque<String> trace = new ArrayDeque<>();
     private final List<String> problems = new ArrayList<>();
+    private boolean isHealed;
 
     BoxOfficeSimulation(long seed, boolean isFencingEnabled) {
         this.seed = seed;
@@ -121,6 +122,7 @@ final class BoxOfficeSimulation {
     private void heal() {
         log("heals");
         links.heal();
+        isHealed = true;
         GROUP.voters().stream().filter(node -> !running.containsKey(node)).forEach(this::start);
         // Allow time for paused processes to resume, leases and reservations to expire, and a leader to be elected
         advance(40_000);
@@ -200,7 +202,9 @@ final class BoxOfficeSimulation {
      */
     void runTransaction(
             BoxOfficeInstance boxOffice, Runnable work, Consumer<? super @Nullable RuntimeException> reply) {
-        long latency = NANOS_PER_MILLI * (1 + random.nextInt(random.nextInt(10) == 0 ? 1_500 : 20));
+        // During the faults, a transaction may take longer than a lease
+        int slowMillis = isHealed ? 1_500 : 8_000;
+        long latency = NANOS_PER_MILLI * (1 + random.nextInt(random.nextInt(10) == 0 ? slowMillis : 20));
         time.at(time.now().nanos() + latency, () -> {
             RuntimeException[] failure = {null};
             try {

@@ -210,11 +210,12 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
     }
 
     @Test
-    void handoverStopsAfterOtherInstancesWaited20Millis() {
+    void handoverStopsAfterOtherInstancesWaited100Millis() {
         StoreLease storeLease = createStoreLease(1, true);
         Waiter next = lock.acquire(OPTIONS, HOLDER, now());
-        assertThat(storeLease.canHandOverTo(next, later(Duration.ofMillis(19)))).isTrue();
-        assertThat(storeLease.canHandOverTo(next, later(Duration.ofMillis(20)))).isFalse();
+        assertThat(storeLease.canHandOverTo(next, later(Duration.ofMillis(99)))).isTrue();
+        assertThat(storeLease.canHandOverTo(next, later(Duration.ofMillis(100))))
+                .isFalse();
     }
 
     @Test

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
@@ -25,14 +24,7 @@ import org.springframework.jdbc.core.RowMapperResultSetExtractor;
  */
 public final class Statements {
 
-    private static final Pattern WRITE = Pattern.compile("(insert|update|delete) (?!.* returning )");
-
-    private record PendingStatement(Sql sql, ResultSetExtractor<?> rows, IntConsumer count) {
-
-        boolean isPlainWrite() {
-            return WRITE.matcher(sql.text()).lookingAt();
-        }
-    }
+    private record PendingStatement(Sql sql, ResultSetExtractor<?> rows, IntConsumer count) {}
 
     public final Dialect dialect;
 
@@ -183,8 +175,8 @@ public final class Statements {
         Sql joined = new Sql("").addEach(batch, "; ", PendingStatement::sql);
         jdbc.execute(joined.text(), (PreparedStatement statement) -> {
             new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
-            if (!isPipelined && batch.get(0).isPlainWrite()) {
-                // Before execute(), Connector/J would ask the server whether the session is read-only
+            if (!isPipelined && dialect.prefersExecuteUpdate(joined)) {
+
                 batch.get(0).count().accept(statement.executeUpdate());
                 return batch;
             }

@@ -239,6 +239,11 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return canPipeline(jdbc);
     }
 
+    /** Whether {@code executeUpdate} saves a round trip for this single statement. */
+    default boolean prefersExecuteUpdate(Sql statement) {
+        return false;
+    }
+
     /** Whether a query returns an update count after its rows. */
     default boolean endsWithUpdateCount(Sql query) {
         return false;

@@ -32,13 +32,14 @@ public record FencedGrant(TakeRules rules, String table, String usedAt, Sql dige
                 : database == RollbackBehavior.MARIADB ? onMariaDb(claims, fenced) : onMySql(claims, fenced);
     }
 
-    /** One statement, because a sender that paused between two would keep its rows locked. */
+    /** One statement, because a sender that paused between two would keep its rows locked. The count makes the
+     * short timeout of the raise begin only after all grants. */
     private Steps onPostgres(List<Claim> claims, List<Claim> fenced) {
         Sql grant = new Sql("with asked as (")
                 .add(new PostgresDialect().takeAllSql(rules, claims, "*"))
                 .add(
                         "), raised as (" + insert(" as fence") + "asked where case when owner = any(cast(? as text[]))"
-                                + " then set_config('lock_timeout', '50ms', true) is not null and "
+                                + " then (select set_config('lock_timeout', '50ms', true) || count(*) from asked) is not null and "
                                 + FenceDialect.isUnlocked(table)
                                 + " and pg_try_advisory_xact_lock(cast(cast('x' || left(",
                         (Object) Sql.toTextArray(fenced, Claim::owner))

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,6 +146,12 @@ record MySqlDialect() implements Dialect {
                                         + " set log_position = head_position + assigned where id = ?; end if",
                                 headId),
                 new Sql("select assigned")));
+    }
+
+    /** Before {@code execute} runs a write, Connector/J asks the server whether the session is read-only. */
+    @Override
+    public boolean prefersExecuteUpdate(Sql statement) {
+        return Stream.of("insert ", "update ", "delete ").anyMatch(statement.text()::startsWith);
     }
 
     @Override

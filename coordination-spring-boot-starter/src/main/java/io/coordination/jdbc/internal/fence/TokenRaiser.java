@@ -161,7 +161,7 @@ public final class TokenRaiser {
             boolean isComplete = true;
             for (LeaseFence fence : request) {
                 FenceRow row = stored.getOrDefault(rows.id(fence), FenceRow.MISSING);
-                if (row.token() < fence.token()) {
+                if (row.token() < fence.lowestValidToken()) {
                     isComplete = false;
                 } else {
                     fence.raise = new LeaseFence.Raise(rows.location(), row, System.nanoTime());

@@ -144,6 +144,10 @@ public final class DelayedWrite implements InvocationHandler, RollbackObserver.L
     @Override
     public void onRollback() {
         transaction.hasRolledBack = true;
+        if (!hasEnded) {
+            end();
+            write.discard();
+        }
     }
 
     @Override
