@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreLease {
 
     /** The maximum number of in-process handovers while another process may be waiting. */
-    static final int MAX_CONTENDED_HAND_OVERS = 8;
+    static final int MAX_CONTENDED_HAND_OVERS = 16;
 
     /** In-process handovers stop after this time if another process may be waiting. */
     private static final long MAX_CONTENDED_NANOS = Duration.ofMillis(100).toNanos();

@@ -193,28 +193,27 @@ public final class CallersTransaction {
     }
 
     /**
-     * Schedules a change for the round trip of the commit. Unless it changes this number of rows, the commit throws the given exception.
-     *
-     * @param runAlone runs and checks the change if it cannot share that round trip
-     */
-    public static void changeLast(
-            ThreadTransaction transaction,
-            Session jdbc,
-            Sql change,
-            int rows,
-            Supplier<RuntimeException> failure,
-            Runnable runAlone) {
+     * Schedules a change for the round trip of the commit. Unless it changes this number of rows, that round trip fails as a division by zero does. */
+    public static void changeLast(ThreadTransaction transaction, Session jdbc, LastStatement change, int rows) {
+        Runnable runAlone = change.runAlone();
         Dialect dialect = jdbc.dialect();
-        Sql checked = dialect.failUnlessChanged(change, rows);
+        Sql checked = dialect.failUnlessChanged(change.sql(), rows);
         Function<List<Sql>, Sql> joinWithCommit = dialect.joinWithCommit(jdbc);
         if (checked == null || joinWithCommit == null) {
             runAlone.run();
             return;
         }
-        Runnable commit = () -> Database.callOnCallers(
-                jdbc.connection(), last -> execute(last, joinWithCommit.apply(dialect.usingIndexes(checked))));
-        if (!transaction.commitWithCheck(new LastStatement(checked, refusal -> explain(refusal, failure), runAlone))
-                && !transaction.commitWith(() -> runExplained(commit, failure))) {
+        Runnable commit = () -> {
+            try {
+                Database.callOnCallers(
+                        jdbc.connection(), last -> execute(last, joinWithCommit.apply(dialect.usingIndexes(checked))));
+            } catch (RuntimeException failure) {
+                change.onFailure().accept(failure);
+                runAlone.run();
+            }
+        };
+        if (!transaction.commitWithCheck(new LastStatement(checked, change.onFailure(), runAlone))
+                && !transaction.commitWith(commit)) {
             runAlone.run();
         }
     }
@@ -230,7 +229,10 @@ public final class CallersTransaction {
                 throw failure.get();
             }
         };
-        changeLast(require(), jdbc, delete, 1, failure, deleteAlone);
+        Consumer<RuntimeException> onFailure = refusal -> {
+            throw explain(refusal, failure);
+        };
+        changeLast(require(), jdbc, new LastStatement(delete, onFailure, deleteAlone), 1);
     }
 
     private static void runExplained(Runnable commit, Supplier<RuntimeException> failure) {

@@ -44,6 +44,16 @@ public enum FenceDialect {
         return isNeeded ? "/*M! set statement innodb_snapshot_isolation = 0 for */ " : "";
     }
 
+    /** Like {@link #writePrefix}, but a locked row fails the statement at once. Empty if the database cannot do that, or would roll back the whole transaction. */
+    public String noWaitPrefix(JdbcOperations jdbc) {
+        if (jdbc.execute(RollbackBehavior::of) != RollbackBehavior.MARIADB
+                || !Boolean.FALSE.equals(jdbc.queryForObject("select @@innodb_rollback_on_timeout", Boolean.class))) {
+            return "";
+        }
+        return "set statement innodb_lock_wait_timeout = 0"
+                + (writePrefix(jdbc).isEmpty() ? "" : ", innodb_snapshot_isolation = 0") + " for ";
+    }
+
     /** Returns the statements that begin the transaction of a raise. */
     public List<String> beginStatements() {
         return switch (this) {

@@ -178,7 +178,7 @@ public final class SqlErrors {
         return Set.of(DEADLOCK, RECORD_CHANGED, LOCK_TABLE_FULL).contains(failure.getErrorCode());
     }
 
-    static boolean isLockTimeout(Exception failure) {
+    public static boolean isLockTimeout(Exception failure) {
         return LOCK_TIMEOUT_STATES.contains(sqlState(failure)) || errorCode(failure) == LOCK_WAIT_TIMEOUT;
     }
 

@@ -31,6 +31,7 @@ import org.springframework.dao.DataAccessException;
  * @param location tells the table from one with the same name on another server
  * @param hasUsedAt false if the table has not been updated since release 0.3
  * @param writePrefix lets a statement change a row that is newer than the snapshot of its transaction
+ * @param noWaitPrefix see {@link FenceDialect#noWaitPrefix}
  */
 public record FenceRows(
         String table,
@@ -39,7 +40,8 @@ public record FenceRows(
         String application,
         TableFormat format,
         boolean hasUsedAt,
-        String writePrefix) {
+        String writePrefix,
+        String noWaitPrefix) {
 
     public static final List<String> KEY_COLUMNS = List.of("lock_name", "lock_key");
 
@@ -55,7 +57,8 @@ public record FenceRows(
                 table.application(),
                 TableFormat.of(jdbc, table.name(), table.application()),
                 TableFormat.hasColumn(jdbc, table.name(), "used_at"),
-                FenceDialect.of(jdbc.dialect()).writePrefix(jdbc));
+                FenceDialect.of(jdbc.dialect()).writePrefix(jdbc),
+                FenceDialect.of(jdbc.dialect()).noWaitPrefix(jdbc));
     }
 
     public static List<String> key(Resource resource) {
@@ -97,6 +100,11 @@ public record FenceRows(
         Map<String, FenceRow> rows = collect(statements, format.dialect().usingIndexes(readSql(ids(fences))));
         statements.send();
         return fence -> rows.getOrDefault(id(fence), FenceRow.MISSING);
+    }
+
+    /** Returns the rows by id. On MariaDB and MySQL, they include the changes of open transactions. */
+    Map<String, FenceRow> readLatest(Session jdbc, List<LeaseFence> fences) {
+        return changeOutside(jdbc, statements -> collect(statements, List.of(readSql(ids(fences)))));
     }
 
     private List<String> ids(List<LeaseFence> fences) {
@@ -168,7 +176,7 @@ public record FenceRows(
         List<String> names = toRow(Resource.named("any"), 0).columns();
         Sql raise = fenceDialect().raiseSql(table, names, rows, raisedUsedAt());
         List<String> ids = rows.stream().map(row -> (String) row.get(0)).toList();
-        return fenceDialect().withResult(raise, columns(), readSql(ids));
+        return fenceDialect().withResult(new Sql(writePrefix).add(raise), columns(), readSql(ids));
     }
 
     private List<Object> raiseValues(Resource resource, long token) {
@@ -188,9 +196,13 @@ public record FenceRows(
      * count, so neither a sweep nor a crash of the database lets an old holder pass.
      */
     Sql checkSql(List<LeaseFence> fences) {
+        return checkSql(writePrefix, fences);
+    }
+
+    Sql checkSql(String prefix, List<LeaseFence> fences) {
         Dialect dialect = format.dialect();
         // With an array, PostgreSQL plans each execution again
-        return new Sql(updatePrefix() + commitAssignment() + ", token = ")
+        return new Sql(prefix + updatePrefix() + commitAssignment() + ", token = ")
                 .add(valueById(fences, LeaseFence::token))
                 .add(" where ")
                 .add(fences.size() == 1 ? new Sql("id = ?", id(fences.get(0))) : dialect.in("id", ids(fences)))
@@ -224,7 +236,7 @@ public record FenceRows(
     }
 
     private String updatePrefix() {
-        return writePrefix + "update " + format.dialect().tableReferenceById(table) + " set ";
+        return "update " + format.dialect().tableReferenceById(table) + " set ";
     }
 
     private String commitAssignment() {
@@ -236,7 +248,7 @@ public record FenceRows(
         Dialect dialect = format.dialect();
         HighWaterMarkUpdate row = toRow(fence.lease.resource(), fence.token());
         Sql update = new Sql(
-                updatePrefix() + (hasUsedAt ? commitAssignment() + ", " : "")
+                writePrefix + updatePrefix() + (hasUsedAt ? commitAssignment() + ", " : "")
                         + "token = ? where id = ? and (token = ? or token < ? and " + usedAt() + " = ?)",
                 fence.token(),
                 row.id(),

@@ -85,6 +85,7 @@ public final class GrantRaiser {
         } catch (DataAccessException failure) {
             // On MariaDB, a locked row has cost no wait
             if (!SqlErrors.isRetryable(failure)
+                    && !SqlErrors.isSnapshotConflict(failure)
                     && !(SqlErrors.isLockConflict(failure)
                             && jdbc.ask(RollbackBehavior::of) == RollbackBehavior.MARIADB)) {
                 pausedUntil = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();

@@ -6,13 +6,18 @@ import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
+import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.transaction.LastStatement;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.sql.Connection;
 import java.sql.Savepoint;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.springframework.dao.DataAccessException;
 
 /** The second step of fencing: a commit requires its tokens to be the highest, and later holders wait until it is done. */
@@ -45,12 +50,35 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
         fences.forEach(LeaseFence::requireCurrent);
     }
 
+    /**
+     * A later holder that has locked the row may be waiting for the rows of this transaction. So where possible, the check
+     * waits only after it has looked for such a holder. The workers of one lease often wait for each other, and skip that.
+     */
     private void checkWithCommit(Session jdbc, FenceRows rows) {
-        CallersTransaction.changeLast(transaction, jdbc, rows.checkSql(fences), fences.size(), this::refuse, () -> {
+        boolean waits = rows.noWaitPrefix().isEmpty() || !fences.get(0).lease.isAcquiredByCallingThread();
+        Consumer<RuntimeException> onFailure = failure -> {
+            if (waits || !SqlErrors.isLockTimeout(failure)) {
+                throw SqlErrors.isDivisionByZero(failure) ? refuse() : failure;
+            }
+            requireNoLaterToken(rows);
+        };
+        Runnable runAlone = () -> {
             if (!Database.callOnCallers(jdbc.connection(), last -> check(last, rows, fences))) {
                 throw refuse();
             }
-        });
+        };
+        Sql check = rows.checkSql(waits ? rows.writePrefix() : rows.noWaitPrefix(), fences);
+        CallersTransaction.changeLast(transaction, jdbc, new LastStatement(check, onFailure, runAlone), fences.size());
+    }
+
+    private void requireNoLaterToken(FenceRows rows) {
+        Map<String, FenceRow> latest = new HashMap<>();
+        raiser.unlessDown(() -> latest.putAll(database.outside().call(jdbc -> rows.readLatest(jdbc, fences))));
+        for (LeaseFence fence : fences) {
+            if (latest.getOrDefault(rows.id(fence), FenceRow.MISSING).token() > fence.token()) {
+                throw fence.toStaleException();
+            }
+        }
     }
 
     private static boolean check(Session jdbc, FenceRows rows, List<LeaseFence> fences) {

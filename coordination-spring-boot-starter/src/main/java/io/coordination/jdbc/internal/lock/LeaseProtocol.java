@@ -14,6 +14,7 @@ import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.Ticket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +47,9 @@ public final class LeaseProtocol {
 
     /** The tickets of this store that may have a row in a queue. */
     private final Set<Waiter> queued = ConcurrentHashMap.newKeySet();
+
+    /** The tickets of this store whose lock had a queue at their grant. */
+    private final Set<Waiter> grantedWithQueue = ConcurrentHashMap.newKeySet();
 
     /**
      * For each ticket of this store that is next in line, the holder it has already notified. Each holder is notified
@@ -89,6 +93,9 @@ public final class LeaseProtocol {
                 notifiedHolders.remove(waiter);
                 if (queued.contains(waiter)) {
                     toDequeue.add(waiter);
+                }
+                if (row.waiterState() >= LeaseRow.QUEUED) {
+                    grantedWithQueue.add(waiter);
                 }
                 if (row.mustWakeAll()) {
                     rowsWithUnreliableQueue.add(row);
@@ -146,6 +153,8 @@ public final class LeaseProtocol {
         List<Waiter> withdrawn = new ArrayList<>();
         byId.forEach((id, release) -> withdrawn.add(new Waiter(id, release.ticket())));
         withdrawn.forEach(notifiedHolders::remove);
+        boolean allHaveQueues = grantedWithQueue.containsAll(withdrawn);
+        withdrawn.forEach(grantedWithQueue::remove);
         withdrawn.removeIf(waiter -> !queued.remove(waiter));
         if (!withdrawn.isEmpty()) {
             // If this fails, the waiters are treated as dead
@@ -159,14 +168,22 @@ public final class LeaseProtocol {
                 row.waiterState() < LeaseRow.QUEUED ? SharedWakeUps.EVERYBODY : LeaseRow.parseProcess(row.next()),
                 Objects.requireNonNull(byId.get(row.id())).resource(),
                 !LeaseRow.canDecrypt(row.next())));
-        boolean isDone = rows.releaseWithoutQueue(
-                jdbc, List.copyOf(byId.keySet()), tickets, canWake.getAsBoolean() ? wakeNext : null);
+        boolean isDone = !allHaveQueues
+                && rows.releaseWithoutQueue(
+                        jdbc, List.copyOf(byId.keySet()), tickets, canWake.getAsBoolean() ? wakeNext : null);
         for (int attempt = 0; !isDone; attempt++) {
             if (attempt == HAND_OVER_ATTEMPTS) {
                 throw new ConcurrencyFailureException(
                         "Could not release a lock because its waiters changed during every attempt.");
             }
-            isDone = handOver(jdbc, byId, wakeUps);
+            List<String> ids = List.copyOf(byId.keySet());
+            Map<String, LeaseRow> found = allHaveQueues ? waiters.readWithLocks(jdbc, ids) : rows.read(jdbc, ids);
+            isDone = handOver(
+                    jdbc,
+                    byId,
+                    found,
+                    lockIds -> allHaveQueues ? found.values() : waiters.read(jdbc, lockIds),
+                    wakeUps);
         }
         return Collections.nCopies(releases.size(), new ReleaseAnswer.Released());
     }
@@ -174,21 +191,24 @@ public final class LeaseProtocol {
     /**
      * Passes the released locks to their next waiters. Returns false if a row changed between the read and the write.
      */
-    private boolean handOver(Session jdbc, Map<String, LeaseRelease> byId, Set<WakeUp> wakeUps) {
+    private boolean handOver(
+            Session jdbc,
+            Map<String, LeaseRelease> byId,
+            Map<String, LeaseRow> found,
+            Function<List<String>, Collection<LeaseRow>> queueRows,
+            Set<WakeUp> wakeUps) {
         Map<LeaseRow, LeaseRelease> pending = new HashMap<>();
-        for (LeaseRow row : rows.read(jdbc, List.copyOf(byId.keySet())).values()) {
-            LeaseRelease release = Objects.requireNonNull(byId.get(row.id()));
+        byId.forEach((id, release) -> {
+            LeaseRow row = found.get(id);
             String ticket = rows.encode(release.ticket());
-            if (row.owner().equals(ticket) || row.next().equals(ticket)) {
+            if (row != null && (row.owner().equals(ticket) || row.next().equals(ticket))) {
                 pending.put(row, release);
             }
-        }
-        Function<String, List<String>> queues = waiters.readQueues(
-                jdbc,
-                pending.keySet().stream()
-                        .filter(row -> row.waiterState() != 0)
-                        .map(LeaseRow::id)
-                        .toList());
+        });
+        Function<String, List<String>> queues = WaiterRows.toQueues(queueRows.apply(pending.keySet().stream()
+                .filter(row -> row.waiterState() != 0)
+                .map(LeaseRow::id)
+                .toList()));
         List<HandOver> handOvers = new ArrayList<>();
         pending.forEach((row, release) -> {
             HandOver handOver = HandOver.of(row, rows.encode(release.ticket()), queues.apply(row.id()));

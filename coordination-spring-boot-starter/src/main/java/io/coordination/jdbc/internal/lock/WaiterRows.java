@@ -53,9 +53,14 @@ record WaiterRows(LockRows rows) {
         rows.delete(jdbc, waiters.stream().map(Waiter::id).toList());
     }
 
-    /** Returns the waiting tickets for each of the given locks. */
-    Function<String, List<String>> readQueues(Session jdbc, List<String> lockIds) {
-        Map<String, List<String>> byPrefix = read(jdbc, lockIds).stream()
+    /** Returns the rows of the given locks and of their queues by id, in one statement. */
+    Map<String, LeaseRow> readWithLocks(Session jdbc, List<String> lockIds) {
+        return rows.read(jdbc, ranges(lockIds).add(" or ").add(jdbc.dialect().in("id", lockIds)));
+    }
+
+    /** Returns the waiting tickets among these rows, by the id of their lock. */
+    static Function<String, List<String>> toQueues(Collection<LeaseRow> found) {
+        Map<String, List<String>> byPrefix = found.stream()
                 .collect(Collectors.groupingBy(
                         row -> row.id().substring(0, LOCK_ID_DIGITS + 1),
                         Collectors.mapping(LeaseRow::owner, Collectors.toList())));
@@ -69,18 +74,13 @@ record WaiterRows(LockRows rows) {
         }
     }
 
-    private Collection<LeaseRow> read(Session jdbc, List<String> lockIds) {
-        return lockIds.isEmpty()
-                ? List.of()
-                : rows.read(
-                                jdbc,
-                                new Sql("")
-                                        .addEach(
-                                                lockIds,
-                                                " or ",
-                                                lock -> new Sql(
-                                                        "id between ? and ?", prefix(lock) + 0, prefix(lock) + 9)))
-                        .values();
+    Collection<LeaseRow> read(Session jdbc, List<String> lockIds) {
+        return lockIds.isEmpty() ? List.of() : rows.read(jdbc, ranges(lockIds)).values();
+    }
+
+    private static Sql ranges(List<String> lockIds) {
+        return new Sql("")
+                .addEach(lockIds, " or ", lock -> new Sql("id between ? and ?", prefix(lock) + 0, prefix(lock) + 9));
     }
 
     private static String prefix(String lock) {

@@ -150,7 +150,11 @@ final class RollbackWatch {
                         lastStatement = state == TransactionState.INTACT ? null : last;
                         return state;
                     } catch (RuntimeException failure) {
-                        throw last == null ? failure : last.explanation().apply(failure);
+                        if (last == null) {
+                            throw failure;
+                        }
+                        last.onFailure().accept(failure);
+                        return TransactionState.INTACT;
                     }
                 };
     }
