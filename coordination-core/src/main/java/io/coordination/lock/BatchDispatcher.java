@@ -180,18 +180,17 @@ final class BatchDispatcher {
     private void runWorker() {
         for (Batch batch = takeBatch(true); batch != null; batch = takeBatch(false)) {
             List<SentCall> sent = sender.send(batch);
-            CompletableFuture<?>[] pending = sent.stream()
-                    .map(SentCall::response)
-                    .filter(response -> !response.isDone())
-                    .toArray(CompletableFuture<?>[]::new);
-            if (pending.length == 0) {
+            List<CompletableFuture<?>> pending = new ArrayList<>();
+            sent.forEach(call -> pending.add(call.response()));
+            pending.removeIf(CompletableFuture::isDone);
+            if (pending.isEmpty()) {
                 dispatchReplies(recordResponses(batch, sent));
             } else {
                 InFlightBatch inFlight = new InFlightBatch(batch, sent, time.nanos() + BATCH_COMPLETION_TIMEOUT_NANOS);
                 withLock(() -> inFlightBatches.add(inFlight));
                 alarm.ringNoLaterThan(inFlight.deadline());
-                Object unusedStage =
-                        CompletableFuture.allOf(pending).whenComplete((ignored, failure) -> completeBatch(inFlight));
+                Object unusedStage = CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new))
+                        .whenComplete((ignored, failure) -> completeBatch(inFlight));
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.coordination.lock;
 
 import io.coordination.lock.CallQueue.Batch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,9 @@ final class BatchSender {
      * reported through the futures of the calls.
      */
     List<SentCall> send(Batch batch) {
-        return sendCalls(batch).stream().map(this::trackSearches).toList();
+        List<SentCall> sent = new ArrayList<>(sendCalls(batch));
+        sent.replaceAll(this::trackSearches);
+        return sent;
     }
 
     long forgottenSearches() {
@@ -99,9 +101,11 @@ final class BatchSender {
                 return List.of(completedCall(calls.get(0), sendSingle(calls.get(0))));
             }
             List<? extends CompletableFuture<?>> responses = sendBatch(batches, batch);
-            return IntStream.range(0, calls.size())
-                    .mapToObj(i -> new SentCall(calls.get(i), responses.get(i)))
-                    .toList();
+            List<SentCall> sent = new ArrayList<>();
+            for (int i = 0; i < calls.size(); i++) {
+                sent.add(new SentCall(calls.get(i), responses.get(i)));
+            }
+            return sent;
         } catch (Exception | Error failure) {
             return calls.stream()
                     .map(call -> new SentCall(call, CompletableFuture.failedFuture(failure)))

@@ -7,12 +7,12 @@ import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -198,9 +198,11 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         @Override
         public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) throws Exception {
             List<CompletableFuture<AcquireAnswer>> answers = batches.acquire(requests);
-            return IntStream.range(0, requests.size())
-                    .mapToObj(i -> answers.get(i).thenApply(answer -> track(requests.get(i), answer)))
-                    .toList();
+            List<CompletableFuture<AcquireAnswer>> tracked = new ArrayList<>();
+            for (LeaseRequest request : requests) {
+                tracked.add(answers.get(tracked.size()).thenApply(answer -> track(request, answer)));
+            }
+            return tracked;
         }
 
         @Override

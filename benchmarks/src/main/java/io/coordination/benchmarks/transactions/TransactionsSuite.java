@@ -7,7 +7,6 @@ import io.coordination.benchmarks.report.EnumVariables;
 import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
-import io.coordination.benchmarks.report.WarmUp;
 import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
 import io.coordination.benchmarks.stores.Trial;
@@ -33,6 +32,8 @@ public final class TransactionsSuite {
     private static final int HOT_THREADS = 32;
     private static final int FLEET_SIZE = 10;
     private static final int FLEET_THREADS = 40;
+    private static final int FIRST_WARM_UP_TURNS = 20;
+    private static final int LATER_WARM_UP_TURNS = 6;
 
     private record HotResults(Map<Contender, Trials> deposits, Map<Contender, List<Double>> reads) {}
 
@@ -41,6 +42,7 @@ public final class TransactionsSuite {
     private final Map<String, String> environment;
     private final ResultPage page = new ResultPage("A locked transaction");
     private final GoalTable goals = new GoalTable();
+    private boolean isWarm;
 
     public TransactionsSuite(int rounds, Duration iteration, Map<String, String> environment) {
         this.rounds = rounds;
@@ -91,14 +93,15 @@ public final class TransactionsSuite {
     }
 
     private void warmUp(Bank bank) throws Exception {
-        WarmUp.untilCompiled(turn -> {
+        for (int turn = 0; turn < (isWarm ? LATER_WARM_UP_TURNS : FIRST_WARM_UP_TURNS); turn++) {
             for (Contender contender : Contender.values()) {
                 // These two have far more code to compile
                 int iterations = contender == Contender.STARTER || contender == Contender.REDISSON ? 12 : 1;
                 Trial unused = bank.runNewKeys(
                         contender, 30, iteration.multipliedBy(iterations).dividedBy(4));
             }
-        });
+        }
+        isWarm = true;
     }
 
     private void measure(Bank bank, Database database, String title) throws Exception {

@@ -40,7 +40,7 @@ final class CountingRelay implements AutoCloseable {
         });
     }
 
-    /** Returns the start of each request during the action. */
+    /** Returns the first chunk of each request during the action. */
     List<String> record(Runnable action) {
         requests.clear();
         action.run();

@@ -5,9 +5,8 @@ import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.jdbc.internal.sql.Sql;
 import io.coordination.jdbc.internal.sql.TakeRules;
 import io.coordination.lock.FencingToken;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The statements that acquire locks and raise their tokens in one transaction. The last one yields the columns of a
@@ -24,25 +23,39 @@ public record FencedGrant(TakeRules rules, String table, String usedAt, Sql dige
      */
     public record Steps(List<String> begin, List<Sql> statements) {}
 
-    /** @param fenced the claims whose tokens are raised if they are granted */
-    public Steps toSteps(Connection connection, List<Claim> claims, List<Claim> fenced) throws SQLException {
-        RollbackBehavior database = RollbackBehavior.of(connection);
-        return database == RollbackBehavior.POSTGRESQL
-                ? onPostgres(claims, fenced)
-                : database == RollbackBehavior.MARIADB ? onMariaDb(claims, fenced) : onMySql(claims, fenced);
+    /**
+     * Returns one result for each claim.
+     *
+     * @param fenced the claims whose tokens are raised if they are granted
+     * @param runner sends the steps in one round trip
+     */
+    public <T> List<T> run(
+            RollbackBehavior database, List<Claim> claims, List<Claim> fenced, Function<Steps, List<T>> runner) {
+        if (database != RollbackBehavior.POSTGRESQL) {
+            return runner.apply(
+                    database == RollbackBehavior.MARIADB ? onMariaDb(claims, fenced) : onMySql(claims, fenced));
+        }
+        PostgresDialect dialect = new PostgresDialect();
+        List<T> taken = claims.size() == 1
+                ? runner.apply(onPostgres(dialect.takeIfUncontendedSql(rules, claims.get(0), "*"), new Sql("true")))
+                : List.of();
+        return taken.isEmpty()
+                ? runner.apply(onPostgres(
+                        dialect.takeAllSql(rules, claims, "*"),
+                        dialect.in("owner", fenced.stream().map(Claim::owner).toList())))
+                : taken;
     }
 
     /** One statement, because a sender that paused between two would keep its rows locked. The count makes the
      * short timeout of the raise begin only after all grants. */
-    private Steps onPostgres(List<Claim> claims, List<Claim> fenced) {
+    private Steps onPostgres(Sql take, Sql isFenced) {
         Sql grant = new Sql("with asked as (")
-                .add(new PostgresDialect().takeAllSql(rules, claims, "*"))
-                .add(
-                        "), raised as (" + insert(" as fence") + "asked where case when owner = any(cast(? as text[]))"
-                                + " then (select set_config('lock_timeout', '50ms', true) || count(*) from asked) is not null and "
-                                + FenceDialect.isUnlocked(table)
-                                + " and pg_try_advisory_xact_lock(cast(cast('x' || left(",
-                        (Object) Sql.toTextArray(fenced, Claim::owner))
+                .add(take)
+                .add("), raised as (" + insert(" as fence") + "asked where case when ")
+                .add(isFenced)
+                .add(" and (select set_config('lock_timeout', '50ms', true) || count(*) from asked) is not null then "
+                        + FenceDialect.isUnlocked(table)
+                        + " and pg_try_advisory_xact_lock(cast(cast('x' || left(")
                 .add(digest)
                 .add(", 16) as bit(64)) as bigint)) end on conflict (id) do update set"
                         + FenceDialect.assignments("fence", "excluded.token", usedAt)

@@ -122,18 +122,23 @@ public record PostgresDialect() implements Dialect {
      * much faster than the batch statement.
      */
     private List<LeaseRow> takeIfUncontended(JdbcOperations jdbc, TakeRules rules, Claim claim) {
+        Sql upsert = takeIfUncontendedSql(rules, claim, "token_base, others_wait");
+        return jdbc.query(
+                upsert.text(),
+                (row, number) -> new LeaseRow(
+                        claim.id(), claim.owner(), claim.thread(), row.getLong(1), claim.lease(), "", row.getInt(2)),
+                upsert.values());
+    }
+
+    Sql takeIfUncontendedSql(TakeRules rules, Claim claim, String result) {
         String upsert = "insert into " + rules.table() + " as held " + rules.columns() + " select "
                 + rules.row("?, ?, ?, ?, ?, ?", now(), "?")
                 + " where " + GRANT_SETTINGS
                 + " is not null on conflict (id) do update set owner = excluded.owner, ticket = excluded.ticket, thread = excluded.thread,"
                 + " lease_until = excluded.lease_until, token_base = greatest(held.token_base + 1, excluded.token_base), next_owner = '', next_ticket = 0"
                 + " where held.owner = '' and held.lease_until <= excluded.token_base and held.next_owner in ('', excluded.owner)"
-                + " returning token_base, others_wait";
-        return jdbc.query(
-                upsert,
-                (row, number) -> new LeaseRow(
-                        claim.id(), claim.owner(), claim.thread(), row.getLong(1), claim.lease(), "", row.getInt(2)),
-                claim.values());
+                + " returning " + result;
+        return new Sql(upsert, claim.values());
     }
 
     Sql takeAllSql(TakeRules rules, List<Claim> claims, String result) {

@@ -104,10 +104,8 @@ public final class GrantRaiser {
         sorted.sort(Comparator.comparing(Claim::id));
         List<Claim> raised = new ArrayList<>(sorted);
         raised.removeIf(claim -> !fenced.containsKey(claim.id()));
-        FencedGrant.Steps steps = jdbc.ask(open -> rows.toGrant(rules, fenced).toSteps(open, sorted, raised));
-        List<Taken> results = steps.begin().isEmpty()
-                ? send(new Statements(jdbc), steps)
-                : Statements.runInTransaction(jdbc, dialect -> steps.begin(), statements -> add(statements, steps));
+        List<Taken> results = rows.toGrant(rules, fenced)
+                .run(jdbc.ask(RollbackBehavior::of), sorted, raised, steps -> send(jdbc, steps));
         clearIfFull();
         List<LeaseRow> taken = new ArrayList<>();
         for (Taken result : results) {
@@ -122,7 +120,11 @@ public final class GrantRaiser {
         return taken;
     }
 
-    private static List<Taken> send(Statements statements, FencedGrant.Steps steps) {
+    private static List<Taken> send(Session jdbc, FencedGrant.Steps steps) {
+        if (!steps.begin().isEmpty()) {
+            return Statements.runInTransaction(jdbc, dialect -> steps.begin(), statements -> add(statements, steps));
+        }
+        Statements statements = new Statements(jdbc);
         List<Taken> results = add(statements, steps);
         statements.send();
         return results;

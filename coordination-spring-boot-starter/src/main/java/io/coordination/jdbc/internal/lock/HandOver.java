@@ -41,7 +41,9 @@ record HandOver(
                 .filter(ticket -> !ticket.isEmpty())
                 .min(Comparator.comparingLong(LeaseRow::timeMicros))
                 .orElse("");
-        if (others.isEmpty() || row.mustWakeAll()) {
+        boolean isOnlyWaiter =
+                (next.isEmpty() || next.equals(first)) && others.stream().allMatch(first::equals);
+        if (isOnlyWaiter || row.mustWakeAll()) {
             // A waiter whose request was rejected may not have joined the queue yet
             return new HandOver(row, releasedByHolder, true, first, 0, SharedWakeUps.EVERYBODY);
         }

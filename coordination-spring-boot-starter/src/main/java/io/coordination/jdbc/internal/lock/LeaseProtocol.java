@@ -10,6 +10,7 @@ import io.coordination.lock.LeaseRelease;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.Ticket;
 import java.time.Duration;
@@ -38,6 +39,9 @@ public final class LeaseProtocol {
     /** The maximum number of handover attempts. A handover is retried if a waiter joined or left concurrently. */
     private static final int HAND_OVER_ATTEMPTS = 10;
 
+    private static final int MAX_READS_AFTER_YIELD = 3;
+    private static final int MAX_GRANTED_WITH_QUEUE = 10_000;
+
     private final LockRows rows;
     private final GrantRaiser raiser;
     private final WaiterRows waiters;
@@ -50,6 +54,9 @@ public final class LeaseProtocol {
 
     /** The tickets of this store whose lock had a queue at their grant. */
     private final Set<Waiter> grantedWithQueue = ConcurrentHashMap.newKeySet();
+
+    /** The lock that this store has last released to its only waiter. */
+    private volatile @Nullable Resource yielded;
 
     /**
      * For each ticket of this store that is next in line, the holder it has already notified. Each holder is notified
@@ -73,6 +80,10 @@ public final class LeaseProtocol {
     }
 
     public List<AcquireAnswer> acquire(Session jdbc, List<LeaseRequest> requests, Set<WakeUp> wakeUps) {
+        if (requests.size() == 1 && requests.get(0).resource().equals(yielded)) {
+            yielded = null;
+            awaitSuccessor(jdbc, requests.get(0));
+        }
         List<Claim> claims = requests.stream().map(rows::claim).toList();
         Map<String, LeaseRow> rowsById = rows.tryAcquire(jdbc, requests, claims, raiser);
         List<AcquireAnswer> responses = new ArrayList<>();
@@ -95,6 +106,10 @@ public final class LeaseProtocol {
                     toDequeue.add(waiter);
                 }
                 if (row.waiterState() >= LeaseRow.QUEUED) {
+                    // A lease that is left to expire is never released
+                    if (grantedWithQueue.size() >= MAX_GRANTED_WITH_QUEUE) {
+                        grantedWithQueue.clear();
+                    }
                     grantedWithQueue.add(waiter);
                 }
                 if (row.mustWakeAll()) {
@@ -120,6 +135,23 @@ public final class LeaseProtocol {
         dequeue(jdbc, toDequeue);
         resetQueues(jdbc, rowsWithUnreliableQueue);
         return responses;
+    }
+
+    /**
+     * Gives the woken waiter a moment to take the lock. An earlier request would be a second waiter, and so would open a
+     * queue, which costs both instances several round trips in each turn.
+     */
+    private void awaitSuccessor(Session jdbc, LeaseRequest request) {
+        String id = rows.id(request.resource());
+        for (int read = 0; read < MAX_READS_AFTER_YIELD; read++) {
+            LeaseRow row = rows.read(jdbc, List.of(id)).get(id);
+            if (row == null
+                    || row.isHeld()
+                    || row.waiterState() != 0
+                    || !row.isReservedAgainst(request.ticket().owner().toString())) {
+                return;
+            }
+        }
     }
 
     public AcquireAnswer.@Nullable Granted reacquire(Session jdbc, Ticket released, LeaseRequest request) {
@@ -161,9 +193,8 @@ public final class LeaseProtocol {
             waiters.remove(jdbc, withdrawn);
             rows.markQueuesChanged(jdbc, withdrawn.stream().map(Waiter::lock).toList());
         }
-        List<String> tickets = byId.values().stream()
-                .map(release -> rows.encode(release.ticket()))
-                .toList();
+        List<String> tickets = new ArrayList<>();
+        byId.values().forEach(release -> tickets.add(rows.encode(release.ticket())));
         Consumer<LeaseRow> wakeNext = row -> wakeUps.add(new WakeUp(
                 row.waiterState() < LeaseRow.QUEUED ? SharedWakeUps.EVERYBODY : LeaseRow.parseProcess(row.next()),
                 Objects.requireNonNull(byId.get(row.id())).resource(),
@@ -184,6 +215,11 @@ public final class LeaseProtocol {
                     found,
                     lockIds -> allHaveQueues ? found.values() : waiters.read(jdbc, lockIds),
                     wakeUps);
+        }
+        for (WakeUp wakeUp : wakeUps) {
+            if (wakeUp.to().equals(SharedWakeUps.EVERYBODY)) {
+                yielded = wakeUp.resource();
+            }
         }
         return Collections.nCopies(releases.size(), new ReleaseAnswer.Released());
     }

@@ -189,11 +189,18 @@ public final class LockRows {
         statements.execute(steps.get(0));
         List<LeaseRow> released = statements.queryNow(steps.get(1), LeaseRow::mapRow);
         released.removeIf(row -> !row.next().isEmpty() && tickets.contains(row.next()));
-        released.stream().filter(row -> !row.next().isEmpty()).forEach(onReserved);
+        for (LeaseRow row : released) {
+            if (!row.next().isEmpty()) {
+                onReserved.accept(row);
+            }
+        }
         return released.size() == ids.size();
     }
 
     private Sql heldByCondition(List<String> ids, List<String> tickets) {
+        if (ids.size() == 1) {
+            return new Sql(" where id = ? and owner = ?", ids.get(0), tickets.get(0));
+        }
         // Match id and ticket as a pair, because one ticket may hold one permit of a lock while waiting for another
         List<String> pairs = new ArrayList<>();
         for (int i = 0; i < ids.size(); i++) {
@@ -339,10 +346,13 @@ public final class LockRows {
 
     /** Truncates a thread name, and replaces the characters that databases may reject. */
     private static String sanitizeThreadName(String thread) {
-        return thread.codePoints()
-                .limit(MAXIMUM_THREAD_NAME_LENGTH)
-                .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? '?' : c)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+        StringBuilder name = new StringBuilder();
+        int index = 0;
+        for (int count = 0; count < MAXIMUM_THREAD_NAME_LENGTH && index < thread.length(); count++) {
+            int c = thread.codePointAt(index);
+            name.appendCodePoint(Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? '?' : c);
+            index += Character.charCount(c);
+        }
+        return name.toString();
     }
 }
