@@ -21,7 +21,8 @@ import org.slf4j.Logger;
  * arrive. It polls every 10 to 100 ms while they may be missing, for example behind a connection pooler, without
  * permission to use a channel, or with a store that sends none.
  *
- * <p>Threading, blocking and failure behavior are those of the underlying store.
+ * <p>Threading, blocking and failure behavior are those of the underlying store. A failed poll is retried a second
+ * later.
  *
  * @hidden
  */
@@ -52,6 +53,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private final Map<Resource, Ticket> awaited = new ConcurrentHashMap<>();
 
     private volatile long refusedAt;
+    private volatile boolean hasPollFailed;
 
     /** The time of the last poll, or at which the first waiter arrived. */
     private volatile long polledAt;
@@ -95,6 +97,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private AcquireAnswer track(LeaseRequest request, AcquireAnswer answer) {
         if (answer instanceof AcquireAnswer.Busy busy) {
             refusedAt = time.nanos();
+            hasPollFailed = false;
             if (awaited.isEmpty()) {
                 polledAt = refusedAt;
             }
@@ -109,6 +112,11 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         return answer instanceof AcquireAnswer.Granted granted && !wakeUps.isReceiving()
                 ? new AcquireAnswer.Granted(granted.tokenBase(), granted.countsFrom(), true)
                 : answer;
+    }
+
+    @Override
+    public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws Exception {
+        return store.reacquire(released, request);
     }
 
     @Override
@@ -144,7 +152,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     }
 
     private boolean needsQuickPolls() {
-        return !(wakeUps.reachesAll() && wakeUps.isReceiving()) && hasCallers();
+        return !hasPollFailed && !(wakeUps.reachesAll() && wakeUps.isReceiving()) && hasCallers();
     }
 
     private boolean hasCallers() {
@@ -171,6 +179,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     }
 
     private void poll() {
+        hasPollFailed = false;
         try {
             for (Resource free : freeLockQuery.free(List.copyOf(awaited.keySet()))) {
                 // A woken waiter retries, and is added again if the store rejects it
@@ -178,7 +187,8 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
                 wakeUps.notifyLocalListeners(free);
             }
         } catch (Exception e) {
-            log.debug("Polling for free locks failed", e);
+            hasPollFailed = true;
+            log.debug("Polling for free locks failed; retrying in one second", e);
         }
     }
 

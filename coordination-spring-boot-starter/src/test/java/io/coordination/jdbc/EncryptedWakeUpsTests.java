@@ -70,6 +70,8 @@ class EncryptedWakeUpsTests {
         LeaseRequest held = holder.acquire(ACCOUNT);
         LeaseRequest next = first.waitFor(ACCOUNT);
         second.waitFor(ACCOUNT);
+        // The last waiter is woken by a broadcast, which ends the queue
+        new Instance("last").waitFor(ACCOUNT);
         assertWoken(holder);
 
         holder.release(held);

@@ -198,6 +198,7 @@ public final class ListenersSuite {
         addGoal(published, Store.POSTGRESQL, 1.2);
         addGoal(handled, Store.POSTGRESQL, 1.2);
         addGoal(handled, Store.MARIADB, 1);
+        addGoal(published, Store.MARIADB, 1);
     }
 
     private void addGoal(Rates rates, Store store, double minimum) {

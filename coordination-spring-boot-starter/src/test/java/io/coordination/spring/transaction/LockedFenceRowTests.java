@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.Resource;
@@ -18,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -28,9 +28,9 @@ class LockedFenceRowTests {
     private static final Resource SEAT = Resource.of("seat", "1");
 
     @ParameterizedTest
-    @StoreSource({"MARIADB, JDBC", "MARIADB, JPA"})
-    void onlyTheCurrentHolderWaits(Server server, Access access) throws SQLException {
-        DataSource database = server.createDatabase();
+    @EnumSource
+    void onlyTheCurrentHolderWaits(Access access) throws SQLException {
+        DataSource database = Server.MARIADB.createDatabase();
         HikariDataSource pool = Shop.pool(database);
         pool.setConnectionInitSql("set innodb_snapshot_isolation = on");
         try (Shop shop = new Shop(pool, database, access, List.of());

@@ -41,7 +41,8 @@ class PermitWalkTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void mutationIsDetected(Mutation mutation) {
-        mutation.assertDetectedWithin(SEEDS, seed -> new PermitWalk(seed, new TreeMap<>()).run());
+        // The search ends at the first violation, which few walks reach for some mutations
+        mutation.assertDetectedWithin(10 * SEEDS, seed -> new PermitWalk(seed, new TreeMap<>()).run());
     }
 
     static Stream<Mutation> mutations() {

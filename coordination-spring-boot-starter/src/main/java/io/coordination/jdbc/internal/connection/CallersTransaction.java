@@ -193,7 +193,9 @@ public final class CallersTransaction {
     }
 
     /**
-     * Schedules a change for the round trip of the commit. Unless it changes this number of rows, that round trip fails as a division by zero does. */
+     * Schedules a change for the round trip of the commit. Unless it changes this number of rows, that round trip
+     * fails with the SQL state of a division by zero.
+     */
     public static void changeLast(ThreadTransaction transaction, Session jdbc, LastStatement change, int rows) {
         Runnable runAlone = change.runAlone();
         Dialect dialect = jdbc.dialect();

@@ -46,8 +46,10 @@ public record FencedGrant(TakeRules rules, String table, String usedAt, Sql dige
                 : taken;
     }
 
-    /** One statement, because a sender that paused between two would keep its rows locked. The count makes the
-     * short timeout of the raise begin only after all grants. */
+    /**
+     * One statement, because a sender that paused between two would keep its rows locked. The count makes the short
+     * timeout of the raise begin only after all grants.
+     */
     private Steps onPostgres(Sql take, Sql isFenced) {
         Sql grant = new Sql("with asked as (")
                 .add(take)

@@ -56,6 +56,11 @@ public final class GrantRaiser {
         return fence;
     }
 
+    /** Whether the next lease of this lock is expected to be fenced. */
+    public boolean isFenced(Resource resource) {
+        return fencedNames.contains(resource.name());
+    }
+
     private void clearIfFull() {
         if (fencedNames.size() + raises.size() >= MAX_ENTRIES) {
             fencedNames.clear();
@@ -68,7 +73,7 @@ public final class GrantRaiser {
             Session jdbc, TakeRules rules, List<LeaseRequest> requests, List<Claim> claims) {
         Map<String, LeaseRequest> fenced = new HashMap<>();
         for (int i = 0; i < requests.size(); i++) {
-            if (fencedNames.contains(requests.get(i).resource().name())) {
+            if (isFenced(requests.get(i).resource())) {
                 fenced.put(claims.get(i).id(), requests.get(i));
             }
         }

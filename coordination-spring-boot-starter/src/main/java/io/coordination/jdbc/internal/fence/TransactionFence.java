@@ -320,13 +320,7 @@ public final class TransactionFence {
         fences.keySet().removeIf(fence -> fence.lease.isReleased() && fence.lease.isAcquiredByCallingThread());
         List<LeaseFence> checked = new ArrayList<>(fences.keySet());
         checked.sort(Comparator.comparing(fence -> fence.digest));
-        checked.forEach(LeaseFence::beforeCommit);
-        transaction.register(new TransactionSynchronization() {
-            @Override
-            public void afterCommit() {
-                checked.forEach(LeaseFence::afterCommit);
-            }
-        });
+        countUntilCommitted(checked);
         List<LeaseFence> raised = new ArrayList<>(checked);
         raised.removeIf(fence -> fence.raise == null);
         raiser.tryRaise(raised);
@@ -352,6 +346,16 @@ public final class TransactionFence {
             return access;
         });
         checked.forEach(fence -> fence.hasCommitted = true);
+    }
+
+    private void countUntilCommitted(List<LeaseFence> checked) {
+        checked.forEach(LeaseFence::beforeCommit);
+        transaction.register(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                checked.forEach(LeaseFence::afterCommit);
+            }
+        });
     }
 
     private <T> T call(Function<Session, T> statements) {

@@ -155,6 +155,10 @@ public final class LeaseProtocol {
     }
 
     public AcquireAnswer.@Nullable Granted reacquire(Session jdbc, Ticket released, LeaseRequest request) {
+        if (raiser.isFenced(request.resource())) {
+            // With its separate raise, this would take longer than a release and a grant
+            return null;
+        }
         Claim claim = rows.claim(request);
         LeaseRow row = rows.reacquire(jdbc, released, claim)
                 ? rows.read(jdbc, List.of(claim.id())).get(claim.id())
@@ -193,15 +197,7 @@ public final class LeaseProtocol {
             waiters.remove(jdbc, withdrawn);
             rows.markQueuesChanged(jdbc, withdrawn.stream().map(Waiter::lock).toList());
         }
-        List<String> tickets = new ArrayList<>();
-        byId.values().forEach(release -> tickets.add(rows.encode(release.ticket())));
-        Consumer<LeaseRow> wakeNext = row -> wakeUps.add(new WakeUp(
-                row.waiterState() < LeaseRow.QUEUED ? SharedWakeUps.EVERYBODY : LeaseRow.parseProcess(row.next()),
-                Objects.requireNonNull(byId.get(row.id())).resource(),
-                !LeaseRow.canDecrypt(row.next())));
-        boolean isDone = !allHaveQueues
-                && rows.releaseWithoutQueue(
-                        jdbc, List.copyOf(byId.keySet()), tickets, canWake.getAsBoolean() ? wakeNext : null);
+        boolean isDone = !allHaveQueues && releaseWithoutQueue(jdbc, byId, wakeUps);
         for (int attempt = 0; !isDone; attempt++) {
             if (attempt == HAND_OVER_ATTEMPTS) {
                 throw new ConcurrencyFailureException(
@@ -222,6 +218,17 @@ public final class LeaseProtocol {
             }
         }
         return Collections.nCopies(releases.size(), new ReleaseAnswer.Released());
+    }
+
+    private boolean releaseWithoutQueue(Session jdbc, Map<String, LeaseRelease> byId, Set<WakeUp> wakeUps) {
+        List<String> tickets = new ArrayList<>();
+        byId.values().forEach(release -> tickets.add(rows.encode(release.ticket())));
+        Consumer<LeaseRow> wakeNext = row -> wakeUps.add(new WakeUp(
+                row.waiterState() < LeaseRow.QUEUED ? SharedWakeUps.EVERYBODY : LeaseRow.parseProcess(row.next()),
+                Objects.requireNonNull(byId.get(row.id())).resource(),
+                !LeaseRow.canDecrypt(row.next())));
+        return rows.releaseWithoutQueue(
+                jdbc, List.copyOf(byId.keySet()), tickets, canWake.getAsBoolean() ? wakeNext : null);
     }
 
     /**
