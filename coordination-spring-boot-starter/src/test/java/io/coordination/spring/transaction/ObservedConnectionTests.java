@@ -7,6 +7,7 @@ import io.coordination.TransactionAbortedException;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.Resource;
 import io.coordination.spring.transaction.Shop.Access;
+import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +43,19 @@ class ObservedConnectionTests {
                     shop,
                     () -> shop.jdbc.execute((Statement statement) ->
                             statement.unwrap(Statement.class).execute("rollback")));
+            assertAborted(
+                    shop,
+                    () -> shop.jdbc.execute((Connection connection) -> {
+                        connection.getMetaData().getConnection().rollback();
+                        return true;
+                    }));
+            assertAborted(
+                    shop,
+                    () -> shop.jdbc.execute((Statement statement) -> {
+                        Statement ofResult = statement.executeQuery("select 1").getStatement();
+                        assertThat(ofResult).isSameAs(statement);
+                        return ofResult.execute("rollback");
+                    }));
             failedBatchInSavepointCommits(shop);
             transactionKeepsItsSettings(shop);
         }

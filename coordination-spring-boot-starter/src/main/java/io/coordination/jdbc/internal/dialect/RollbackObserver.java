@@ -4,10 +4,14 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.sql.CallableStatement;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -21,6 +25,15 @@ public final class RollbackObserver {
     /** One statement that neither sets a savepoint nor ends the transaction or a part of it. */
     public static final Pattern DATA_STATEMENT =
             Pattern.compile("(?i)\\s*+(select|insert|update|delete|merge|with)\\b[^;]*+");
+
+    /** The types that get a proxy, because each leads back to the connection. */
+    public static final Set<Class<?>> PROXIED_TYPES = Set.of(
+            Connection.class,
+            DatabaseMetaData.class,
+            Statement.class,
+            PreparedStatement.class,
+            CallableStatement.class,
+            ResultSet.class);
 
     public interface Listener {
 
@@ -37,7 +50,7 @@ public final class RollbackObserver {
     private RollbackObserver(Connection connection, Listener listener) {
         this.connection = connection;
         this.listener = listener;
-        this.observed = (Connection) wrap(Connection.class, connection);
+        this.observed = (Connection) wrap(Connection.class, connection, null);
     }
 
     public static Connection observe(Connection connection, Listener listener) {
@@ -52,9 +65,9 @@ public final class RollbackObserver {
                 : connection;
     }
 
-    private Object wrap(Class<?> type, Object target) {
+    private Object wrap(Class<?> type, Object target, @Nullable Object creator) {
         return Proxy.newProxyInstance(
-                RollbackObserver.class.getClassLoader(), new Class<?>[] {type}, new Handler(target));
+                RollbackObserver.class.getClassLoader(), new Class<?>[] {type}, new Handler(target, creator));
     }
 
     /**
@@ -98,7 +111,11 @@ public final class RollbackObserver {
 
         private final Object target;
 
-        Handler(Object target) {
+        /** The proxy that has returned this one. */
+        private final @Nullable Object creator;
+
+        Handler(Object target, @Nullable Object creator) {
+            this.creator = creator;
             this.target = target;
         }
 
@@ -114,7 +131,7 @@ public final class RollbackObserver {
             }
             try {
                 Object result = method.invoke(target, arguments);
-                return result == null ? null : observeResult(method.getReturnType(), result);
+                return result == null ? null : observeResult(proxy, method.getReturnType(), result);
             } catch (InvocationTargetException failure) {
                 if (failure.getCause() instanceof SQLException error && hasRolledBack(error)) {
                     listener.onRollback();
@@ -123,11 +140,14 @@ public final class RollbackObserver {
             }
         }
 
-        private Object observeResult(Class<?> type, Object result) {
+        private Object observeResult(Object proxy, Class<?> type, Object result) {
             if (type == Connection.class) {
                 return observed;
             }
-            return Statement.class.isAssignableFrom(type) ? wrap(type, result) : result;
+            if (type == Statement.class && creator instanceof Statement) {
+                return creator;
+            }
+            return type.isInterface() && PROXIED_TYPES.contains(type) ? wrap(type, result, proxy) : result;
         }
     }
 }
