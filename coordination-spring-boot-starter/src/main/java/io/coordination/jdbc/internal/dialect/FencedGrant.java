@@ -36,14 +36,9 @@ public record FencedGrant(TakeRules rules, String table, String usedAt, Sql dige
                     database == RollbackBehavior.MARIADB ? onMariaDb(claims, fenced) : onMySql(claims, fenced));
         }
         PostgresDialect dialect = new PostgresDialect();
-        List<T> taken = claims.size() == 1
-                ? runner.apply(onPostgres(dialect.takeIfUncontendedSql(rules, claims.get(0), "*"), new Sql("true")))
-                : List.of();
-        return taken.isEmpty()
-                ? runner.apply(onPostgres(
-                        dialect.takeAllSql(rules, claims, "*"),
-                        dialect.in("owner", fenced.stream().map(Claim::owner).toList())))
-                : taken;
+        return runner.apply(onPostgres(
+                dialect.takeAllSql(rules, claims, "*"),
+                dialect.in("owner", fenced.stream().map(Claim::owner).toList())));
     }
 
     /**
