@@ -7,7 +7,7 @@ import io.coordination.jdbc.internal.fence.HighWaterMarks;
 import io.coordination.jdbc.internal.fence.TransactionFence;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
 import io.coordination.lock.Fence;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;

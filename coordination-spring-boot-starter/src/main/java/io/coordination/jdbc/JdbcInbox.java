@@ -12,7 +12,7 @@ import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.fence.HighWaterMarks;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.transaction.ListenerTransaction;
 import java.util.Collection;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.MissingTableException;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.job.JobStore;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Rows;

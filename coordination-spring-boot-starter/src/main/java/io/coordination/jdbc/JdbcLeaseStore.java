@@ -17,7 +17,7 @@ import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.RowSweep;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.schema.TableStatus;
-import io.coordination.jdbc.internal.sql.LeaseRow;
+import io.coordination.jdbc.internal.lock.LeaseRow;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.BlockingLeaseStore;
 import io.coordination.lock.LeaseBatches;

@@ -13,7 +13,7 @@ import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;

@@ -9,7 +9,7 @@ import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;

@@ -6,7 +6,7 @@ import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
 import java.time.Duration;

@@ -1,4 +1,4 @@
--- Prepended to the scripts that acquire locks. Implements the rules of io.coordination.jdbc.internal.sql.TakeRules.
+-- Prepended to the scripts that acquire locks. Implements the rules of io.coordination.jdbc.internal.lock.TakeRules.
 -- If the lock is granted, returns the token base, negated if there are other waiters. Otherwise returns the retry delay in
 -- microseconds and the holder's process, thread and token base. The field 'others' is 0 if no further ticket is waiting,
 -- 2 if all waiters are in the queue, and 1 if an instance older than 0.3 has added a waiter that is not in the queue.

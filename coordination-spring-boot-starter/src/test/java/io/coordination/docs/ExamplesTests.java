@@ -10,7 +10,7 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.operation.RollbackContext;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.autoconfigure.EnableStarter;
-import io.coordination.spring.internal.DefaultsTable;
+import io.coordination.spring.internal.properties.DefaultsTable;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;

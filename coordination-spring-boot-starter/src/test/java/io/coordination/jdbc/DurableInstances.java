@@ -17,7 +17,7 @@ import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
 import io.coordination.durable.OncePerApplication;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
-import io.coordination.jdbc.internal.topic.DurableTables;
+import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SystemScheduler;

@@ -3,7 +3,7 @@ package io.coordination.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.jdbc.internal.connection.Database;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;

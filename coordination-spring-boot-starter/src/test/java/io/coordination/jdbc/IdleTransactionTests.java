@@ -8,7 +8,7 @@ import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;

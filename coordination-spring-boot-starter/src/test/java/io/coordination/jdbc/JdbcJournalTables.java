@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.journal.Journal;
 import io.coordination.journal.JournalSettings;
 import io.coordination.test.internal.contract.JournalUnderTest;

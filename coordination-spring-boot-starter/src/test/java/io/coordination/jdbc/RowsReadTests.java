@@ -16,7 +16,7 @@ import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
-import io.coordination.jdbc.internal.topic.DurableTables;
+import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.job.JobStore;
 import io.coordination.journal.Change;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
-import io.coordination.jdbc.internal.inbox.LastUseRows;
+import io.coordination.jdbc.internal.message.LastUseRows;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Holder;

@@ -12,7 +12,7 @@ import io.coordination.lock.SharedWakeUps;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
-import io.coordination.spring.autoconfigure.internal.store.WakeUpSubscription;
+import io.coordination.spring.internal.lock.WakeUpSubscription;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

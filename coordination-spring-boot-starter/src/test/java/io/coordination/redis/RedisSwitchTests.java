@@ -12,7 +12,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
-import io.coordination.spring.autoconfigure.internal.store.WakeUpSubscription;
+import io.coordination.spring.internal.lock.WakeUpSubscription;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import io.coordination.store.StoreProvider;

@@ -1,7 +1,7 @@
 package io.coordination.spring.actuate;
 
 import io.coordination.Internal;
-import io.coordination.spring.actuate.internal.DataFilter;
+import io.coordination.spring.internal.monitoring.DataFilter;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -1,7 +1,7 @@
 package io.coordination.spring.actuate;
 
 import io.coordination.connection.ConnectionStatus;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ReportText;
 import java.time.Duration;
 
 /** A connection of an instance, as listed in {@link CoordinationReport}. */

@@ -4,7 +4,7 @@ import io.coordination.Internal;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.ThreadedLeaseStore;
-import io.coordination.spring.actuate.internal.DataFilter;
+import io.coordination.spring.internal.monitoring.DataFilter;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

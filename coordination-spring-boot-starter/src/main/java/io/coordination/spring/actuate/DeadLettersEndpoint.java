@@ -7,7 +7,7 @@ import io.coordination.causal.MessageRefusedException;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.DurableActions.Result;
 import io.coordination.spring.actuate.DurableActions.StoredDeadLetters;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ReportText;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerState;
-import io.coordination.spring.internal.UsedBeans;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.permits.PermitLimits;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.coordination.election.Candidate;
 import io.coordination.election.ElectionResult;
 import io.coordination.election.GroupStatus;
 import io.coordination.election.Leader;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ReportText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.coordination.job.JobRun;
 import io.coordination.job.JobStatus;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.spring.actuate.JobsReport.RunRow;
-import io.coordination.spring.actuate.internal.DataFilter;
+import io.coordination.spring.internal.monitoring.DataFilter;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

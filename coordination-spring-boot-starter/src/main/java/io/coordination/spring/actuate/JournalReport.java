@@ -2,9 +2,9 @@ package io.coordination.spring.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.journal.StuckOperation;
-import io.coordination.spring.actuate.internal.ApplicationData;
-import io.coordination.spring.actuate.internal.ApplicationData.Kind;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ApplicationData;
+import io.coordination.spring.internal.monitoring.ApplicationData.Kind;
+import io.coordination.spring.internal.monitoring.ReportText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.coordination.spring.actuate.MessagesReport.HeldBackRow;
 import io.coordination.spring.actuate.MessagesReport.MemberRow;
 import io.coordination.spring.actuate.MessagesReport.SkippedRow;
 import io.coordination.spring.actuate.MessagesReport.SubscriberRow;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ReportText;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.coordination.spring.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.channel.Member;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ReportText;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

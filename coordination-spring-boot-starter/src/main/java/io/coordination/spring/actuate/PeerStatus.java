@@ -8,7 +8,7 @@ import io.coordination.discovery.Discovery;
 import io.coordination.peer.PeerGroup;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ReportText;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

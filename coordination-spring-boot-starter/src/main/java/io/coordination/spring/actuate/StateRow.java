@@ -1,9 +1,9 @@
 package io.coordination.spring.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.coordination.spring.actuate.internal.ApplicationData;
-import io.coordination.spring.actuate.internal.ApplicationData.Kind;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ApplicationData;
+import io.coordination.spring.internal.monitoring.ApplicationData.Kind;
+import io.coordination.spring.internal.monitoring.ReportText;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.TransitionRecord;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.metrics.BacklogMeters;
 import io.coordination.spring.metrics.ElectionMeters;

@@ -4,7 +4,7 @@ import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.OperationHistory;
-import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.page.ActivityCounters;

@@ -8,7 +8,7 @@ import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.OnLost;
-import io.coordination.spring.autoconfigure.internal.instance.NodeName;
+import io.coordination.spring.internal.link.NodeName;
 import io.coordination.spring.page.PageSettings;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
-import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
-import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
-import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
+import io.coordination.spring.internal.link.LocalInstance;
+import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.internal.lifecycle.Phases;
+import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.websocket.BrokerShutdown;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.spring.websocket.SpanningUserRegistry;

@@ -3,7 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Fence;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
-import io.coordination.spring.actuate.internal.DataFilter;
+import io.coordination.spring.internal.monitoring.DataFilter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;

@@ -2,9 +2,9 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.durable.DurableListeners;
 import io.coordination.job.ScheduledJobs;
-import io.coordination.spring.actuate.internal.PauseActions;
-import io.coordination.spring.actuate.internal.PauseJobEndpoint;
-import io.coordination.spring.actuate.internal.PauseListenerEndpoint;
+import io.coordination.spring.internal.monitoring.PauseActions;
+import io.coordination.spring.internal.monitoring.PauseJobEndpoint;
+import io.coordination.spring.internal.monitoring.PauseListenerEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -2,9 +2,9 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
 import io.coordination.spring.actuate.CoordinationNode;
-import io.coordination.spring.autoconfigure.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
-import io.coordination.spring.autoconfigure.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.internal.lifecycle.Phases;
+import io.coordination.spring.internal.lifecycle.StartGate;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.permits.PermitLimits;
 import org.springframework.beans.factory.ObjectProvider;

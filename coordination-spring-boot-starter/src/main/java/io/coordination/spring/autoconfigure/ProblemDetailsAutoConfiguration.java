@@ -1,7 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
-import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnSetting;
+import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.web.ReactiveRefusals;
 import io.coordination.spring.internal.web.ServletRefusals;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,10 +1,10 @@
 package io.coordination.spring.fresh;
 
-import io.coordination.spring.internal.fencing.TransactionFences;
-import io.coordination.spring.internal.fresh.MyBatisCacheClearer;
-import io.coordination.spring.internal.fresh.PersistenceContextRefresher;
-import io.coordination.spring.internal.fresh.StaleReadWarnings;
-import io.coordination.spring.internal.fresh.TransactionSnapshotChecker;
+import io.coordination.spring.internal.fence.TransactionFences;
+import io.coordination.spring.internal.jpa.MyBatisCacheClearer;
+import io.coordination.spring.internal.jpa.PersistenceContextRefresher;
+import io.coordination.spring.internal.jpa.StaleReadWarnings;
+import io.coordination.spring.internal.jpa.TransactionSnapshotChecker;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

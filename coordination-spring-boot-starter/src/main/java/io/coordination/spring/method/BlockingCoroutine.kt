@@ -2,9 +2,9 @@ package io.coordination.spring.method
 
 import io.coordination.lock.Lease
 import io.coordination.operation.OperationContext
-import io.coordination.spring.method.internal.declaration.ProxyMethod
-import io.coordination.spring.method.internal.declaration.Signatures
-import io.coordination.spring.method.internal.reactive.LeaseContext
+import io.coordination.spring.internal.annotation.ProxyMethod
+import io.coordination.spring.internal.annotation.Signatures
+import io.coordination.spring.internal.lock.LeaseContext
 import java.lang.reflect.Method
 import java.util.concurrent.CompletableFuture
 import kotlinx.coroutines.flow.Flow

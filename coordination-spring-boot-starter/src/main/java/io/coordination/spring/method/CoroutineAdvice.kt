@@ -5,9 +5,9 @@ import io.coordination.election.NotLeaderException
 import io.coordination.job.JobTick
 import io.coordination.lock.LockNotAcquiredException
 import io.coordination.spring.job.ScheduledCall
-import io.coordination.spring.method.internal.advice.AnnotatedMethod
-import io.coordination.spring.method.internal.lock.JobMethod
-import io.coordination.spring.method.internal.reactive.LeaseContext
+import io.coordination.spring.internal.advice.AnnotatedMethod
+import io.coordination.spring.internal.job.JobMethod
+import io.coordination.spring.internal.lock.LeaseContext
 import java.util.concurrent.CompletableFuture
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.Dispatchers

@@ -1,8 +1,8 @@
 package io.coordination.spring.method
 
-import io.coordination.spring.method.internal.advice.AnnotatedMethod
-import io.coordination.spring.method.internal.advice.MethodCall
-import io.coordination.spring.method.internal.declaration.Signatures
+import io.coordination.spring.internal.advice.AnnotatedMethod
+import io.coordination.spring.internal.annotation.MethodCall
+import io.coordination.spring.internal.annotation.Signatures
 import java.lang.reflect.Method
 import kotlin.coroutines.Continuation
 import kotlin.coroutines.CoroutineContext

@@ -1,9 +1,9 @@
 package io.coordination.spring.method
 
 import io.coordination.operation.OperationContext
-import io.coordination.spring.method.internal.declaration.ReturnType
-import io.coordination.spring.method.internal.operation.OperationMethod
-import io.coordination.spring.method.internal.reactive.SubscriptionOperation
+import io.coordination.spring.internal.annotation.ReturnType
+import io.coordination.spring.internal.operation.OperationMethod
+import io.coordination.spring.internal.operation.SubscriptionOperation
 import java.util.concurrent.CompletableFuture
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.NonCancellable

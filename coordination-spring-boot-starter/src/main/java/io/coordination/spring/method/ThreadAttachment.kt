@@ -5,7 +5,7 @@ import io.coordination.lock.Lease
 import io.coordination.lock.LeaseState
 import io.coordination.operation.OperationContext
 import io.coordination.spring.job.ScheduledCall
-import io.coordination.spring.method.internal.reactive.LeaseContext
+import io.coordination.spring.internal.lock.LeaseContext
 import kotlin.coroutines.AbstractCoroutineContextElement
 import kotlin.coroutines.CoroutineContext
 import kotlinx.coroutines.ThreadContextElement

@@ -7,7 +7,7 @@ import io.coordination.durable.ListenerBacklog;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
-import io.coordination.spring.internal.UsedBeans;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.context.LimitedNames;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;

@@ -13,7 +13,7 @@ import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.redis.RedisWakeUps;
-import io.coordination.spring.internal.UsedBeans;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.cache.CoordinatedCaches;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.state.AtomicStateManager;

@@ -7,7 +7,7 @@ import io.coordination.channel.PeerChannel;
 import io.coordination.discovery.Discovery;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
-import io.coordination.spring.internal.UsedBeans;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import io.micrometer.core.instrument.Gauge;

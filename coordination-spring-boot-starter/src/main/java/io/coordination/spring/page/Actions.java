@@ -17,7 +17,7 @@ import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
-import io.coordination.spring.actuate.internal.PauseActions;
+import io.coordination.spring.internal.monitoring.PauseActions;
 import io.coordination.spring.page.Snapshot.Action;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

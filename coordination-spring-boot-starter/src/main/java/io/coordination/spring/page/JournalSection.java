@@ -2,8 +2,8 @@ package io.coordination.spring.page;
 
 import io.coordination.spring.actuate.JournalReport;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
-import io.coordination.spring.actuate.internal.Phrases;
-import io.coordination.spring.actuate.internal.WorkProblems;
+import io.coordination.spring.internal.monitoring.Phrases;
+import io.coordination.spring.internal.monitoring.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.coordination.spring.page;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.spring.actuate.Diagnosis;
-import io.coordination.spring.actuate.internal.Phrases;
+import io.coordination.spring.internal.monitoring.Phrases;
 import io.coordination.spring.page.Snapshot.DeadLetterRow;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.spring.page.Snapshot.Link;

@@ -1,7 +1,7 @@
 package io.coordination.spring.page;
 
 import io.coordination.lock.Resource;
-import io.coordination.spring.actuate.internal.DataFilter;
+import io.coordination.spring.internal.monitoring.DataFilter;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;

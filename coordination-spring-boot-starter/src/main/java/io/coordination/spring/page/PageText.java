@@ -1,7 +1,7 @@
 package io.coordination.spring.page;
 
-import io.coordination.spring.actuate.internal.DataFilter;
-import io.coordination.spring.actuate.internal.MessageContent;
+import io.coordination.spring.internal.monitoring.DataFilter;
+import io.coordination.spring.internal.monitoring.MessageContent;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.coordination.spring.page;
 
-import io.coordination.spring.actuate.internal.MessageContent;
+import io.coordination.spring.internal.monitoring.MessageContent;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.coordination.spring.page;
 
-import io.coordination.spring.actuate.internal.Phrases;
+import io.coordination.spring.internal.monitoring.Phrases;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.spring.page.Snapshot.Matches;
 import java.util.ArrayList;

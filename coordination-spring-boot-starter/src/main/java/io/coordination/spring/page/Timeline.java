@@ -14,7 +14,7 @@ import io.coordination.lock.Resource;
 import io.coordination.operation.OperationObserver;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.RingBuffer;
-import io.coordination.spring.actuate.internal.Phrases;
+import io.coordination.spring.internal.monitoring.Phrases;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.time.TimeSource;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.coordination.spring.page;
 
 import io.coordination.runtime.SanitizingLogger;
-import io.coordination.spring.actuate.internal.DatabaseCalls;
-import io.coordination.spring.actuate.internal.MessageContent;
-import io.coordination.spring.actuate.internal.SharedQuery;
+import io.coordination.spring.internal.monitoring.DatabaseCalls;
+import io.coordination.spring.internal.monitoring.MessageContent;
+import io.coordination.spring.internal.monitoring.SharedQuery;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
 import io.coordination.time.TimeSource;

@@ -1,7 +1,7 @@
 package io.coordination.spring.page;
 
 import io.coordination.lock.Resource;
-import io.coordination.spring.actuate.internal.Phrases;
+import io.coordination.spring.internal.monitoring.Phrases;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Caller;
 import io.coordination.spring.page.Snapshot.Lock;

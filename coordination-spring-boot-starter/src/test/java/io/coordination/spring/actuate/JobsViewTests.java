@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.job.JobCallResult;
 import io.coordination.spring.actuate.JobsReport.JobRow;
 import io.coordination.spring.actuate.JobsReport.RunRow;
-import io.coordination.spring.actuate.internal.DataFilter;
+import io.coordination.spring.internal.monitoring.DataFilter;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.IntStream;

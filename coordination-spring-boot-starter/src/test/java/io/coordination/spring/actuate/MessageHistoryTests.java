@@ -8,7 +8,7 @@ import io.coordination.causal.DeadLetter;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.channel.Body;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ReportText;
 import io.coordination.time.Moment;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import io.coordination.operation.Priority;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.OperationsReport.EndedRow;
 import io.coordination.spring.actuate.OperationsReport.TimesRow;
-import io.coordination.spring.actuate.internal.ReportText;
+import io.coordination.spring.internal.monitoring.ReportText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

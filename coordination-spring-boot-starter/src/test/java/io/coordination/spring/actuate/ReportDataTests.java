@@ -2,8 +2,8 @@ package io.coordination.spring.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.spring.actuate.internal.ApplicationData;
-import io.coordination.spring.actuate.internal.MessageContent;
+import io.coordination.spring.internal.monitoring.ApplicationData;
+import io.coordination.spring.internal.monitoring.MessageContent;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -25,7 +25,7 @@ import io.coordination.lock.Ticket;
 import io.coordination.lock.WakeUps;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.spring.actuate.CoordinationNode;
-import io.coordination.spring.autoconfigure.internal.instance.NodeName;
+import io.coordination.spring.internal.link.NodeName;
 import io.coordination.spring.autoconfigure.internal.startup.CoordinationFailureAnalyzer;
 import io.coordination.time.TimeSource;
 import java.time.Duration;

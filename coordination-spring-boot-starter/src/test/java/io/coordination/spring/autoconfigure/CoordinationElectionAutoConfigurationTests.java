@@ -12,7 +12,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.ElectionRow;
-import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.event.LeadershipGranted;
 import io.coordination.spring.event.LeadershipRevoked;
 import io.micrometer.core.instrument.MeterRegistry;

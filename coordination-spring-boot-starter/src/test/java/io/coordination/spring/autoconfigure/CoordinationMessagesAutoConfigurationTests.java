@@ -15,7 +15,7 @@ import io.coordination.channel.Transport;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
 import io.coordination.runtime.SystemTimeSource;
-import io.coordination.spring.autoconfigure.internal.lifecycle.Phases;
+import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.message.FakeSynchronizer;
 import io.coordination.spring.message.JsonPayloadCodec;
 import io.coordination.spring.message.PlainPayloadCodec;

@@ -21,7 +21,7 @@ import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.Priority;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.OperationsView;
-import io.coordination.spring.autoconfigure.internal.lifecycle.ApplicationEvents;
+import io.coordination.spring.internal.lifecycle.ApplicationEvents;
 import io.coordination.spring.event.OperationsStalled;
 import io.coordination.spring.event.RollbackFailed;
 import io.coordination.spring.metrics.ObservedOperations;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.lock.LockOptions;
 import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
-import io.coordination.spring.autoconfigure.internal.binding.PropertyNames;
+import io.coordination.spring.internal.properties.PropertyNames;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;

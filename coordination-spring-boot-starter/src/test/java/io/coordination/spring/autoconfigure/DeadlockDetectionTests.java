@@ -9,7 +9,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockDeadlockException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
-import io.coordination.spring.autoconfigure.internal.instance.LocalInstance;
+import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.page.CoordinationPageEndpoint;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -20,7 +20,7 @@ import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import io.coordination.runtime.SystemTimeSource;
-import io.coordination.spring.autoconfigure.internal.binding.NamedSection;
+import io.coordination.spring.internal.properties.NamedSection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

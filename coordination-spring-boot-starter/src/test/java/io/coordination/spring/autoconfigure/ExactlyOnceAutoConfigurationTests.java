@@ -12,7 +12,7 @@ import io.coordination.causal.PublishOptions;
 import io.coordination.jdbc.InboxCleanup;
 import io.coordination.jdbc.JdbcInbox;
 import io.coordination.jdbc.StoreBackedInstances;
-import io.coordination.spring.autoconfigure.internal.messages.InboxSweeper;
+import io.coordination.spring.internal.message.InboxSweeper;
 import io.coordination.test.VirtualTime;
 import java.nio.file.Path;
 import java.time.Duration;

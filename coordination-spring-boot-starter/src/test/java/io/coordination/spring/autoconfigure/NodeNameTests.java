@@ -2,7 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.spring.autoconfigure.internal.instance.NodeName;
+import io.coordination.spring.internal.link.NodeName;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.spring.internal.DefaultsTable;
+import io.coordination.spring.internal.properties.DefaultsTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.coordination.spring.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.spring.actuate.internal.DataFilter;
+import io.coordination.spring.internal.monitoring.DataFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.coordination.journal.Script.RollbackCall;
+import io.coordination.spring.internal.operation.Script.RollbackCall;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.operation.Operation;

@@ -2,7 +2,7 @@ package io.coordination.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.journal.Script.RollbackCall;
+import io.coordination.spring.internal.operation.Script.RollbackCall;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.operation.AtomicOperationExecutor;

@@ -2,8 +2,8 @@ package io.coordination.jdbc.internal.connection;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.transaction.LastStatement;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;

@@ -1,7 +1,7 @@
 package io.coordination.jdbc.internal.connection;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,12 +1,11 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.sql.Claim;
-import io.coordination.jdbc.internal.sql.FoundPermit;
-import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.sql.LeaseRow;
-import io.coordination.jdbc.internal.sql.PermitClaim;
-import io.coordination.jdbc.internal.sql.Sql;
-import io.coordination.jdbc.internal.sql.TakeRules;
+import io.coordination.jdbc.internal.lock.Claim;
+import io.coordination.jdbc.internal.lock.FoundPermit;
+import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.lock.LeaseRow;
+import io.coordination.jdbc.internal.lock.PermitClaim;
+import io.coordination.jdbc.internal.lock.TakeRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

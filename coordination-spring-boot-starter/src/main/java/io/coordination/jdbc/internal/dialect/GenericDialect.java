@@ -1,8 +1,8 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.sql.Claim;
-import io.coordination.jdbc.internal.sql.LeaseRow;
-import io.coordination.jdbc.internal.sql.TakeRules;
+import io.coordination.jdbc.internal.lock.Claim;
+import io.coordination.jdbc.internal.lock.LeaseRow;
+import io.coordination.jdbc.internal.lock.TakeRules;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcOperations;
 

@@ -1,9 +1,8 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.sql.Claim;
-import io.coordination.jdbc.internal.sql.LeaseRow;
-import io.coordination.jdbc.internal.sql.Sql;
-import io.coordination.jdbc.internal.sql.TakeRules;
+import io.coordination.jdbc.internal.lock.Claim;
+import io.coordination.jdbc.internal.lock.LeaseRow;
+import io.coordination.jdbc.internal.lock.TakeRules;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

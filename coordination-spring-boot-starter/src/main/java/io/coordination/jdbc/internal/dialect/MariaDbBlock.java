@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.sql.Sql;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,10 +1,9 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.sql.Claim;
-import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.sql.LeaseRow;
-import io.coordination.jdbc.internal.sql.Sql;
-import io.coordination.jdbc.internal.sql.TakeRules;
+import io.coordination.jdbc.internal.lock.Claim;
+import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.lock.LeaseRow;
+import io.coordination.jdbc.internal.lock.TakeRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -31,7 +30,7 @@ import org.springframework.util.StringUtils;
  * The dialect for MariaDB and MySQL. Writes cannot return rows, but can return a single number through
  * {@code last_insert_id}.
  */
-record MySqlDialect() implements Dialect {
+public record MySqlDialect() implements Dialect {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -213,7 +212,7 @@ record MySqlDialect() implements Dialect {
         return query(jdbc, readTakenSql(rules, claims), LeaseRow::mapRow);
     }
 
-    static Sql takeSql(TakeRules rules, List<Claim> claims, String tokenBase) {
+    public static Sql takeSql(TakeRules rules, List<Claim> claims, String tokenBase) {
         String row = "(" + rules.row("?, ?, ?, ?, ?, ?", tokenBase, "?") + ")";
         return new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
                 .addEach(claims, ", ", claim -> new Sql(row, claim.values()))

@@ -1,15 +1,15 @@
 package io.coordination.jdbc.internal.dialect;
 
-import static io.coordination.jdbc.internal.sql.Sql.toTextArray;
+import io.coordination.jdbc.internal.lock.PostgresPermitSearch;
+import static io.coordination.jdbc.internal.dialect.Sql.toTextArray;
 
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
-import io.coordination.jdbc.internal.sql.Claim;
-import io.coordination.jdbc.internal.sql.FoundPermit;
-import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.sql.LeaseRow;
-import io.coordination.jdbc.internal.sql.PermitClaim;
-import io.coordination.jdbc.internal.sql.Sql;
-import io.coordination.jdbc.internal.sql.TakeRules;
+import io.coordination.jdbc.internal.lock.Claim;
+import io.coordination.jdbc.internal.lock.FoundPermit;
+import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
+import io.coordination.jdbc.internal.lock.LeaseRow;
+import io.coordination.jdbc.internal.lock.PermitClaim;
+import io.coordination.jdbc.internal.lock.TakeRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -68,7 +68,7 @@ public record PostgresDialect() implements Dialect {
             ", case when current_setting('plan_cache_mode', true) is not null then set_config('plan_cache_mode', 'force_custom_plan', true) end";
 
     /** With arrays, each execution would be planned again. */
-    static final String KEEP_PLAN =
+    public static final String KEEP_PLAN =
             ", case when current_setting('plan_cache_mode', true) is not null then set_config('plan_cache_mode', 'force_generic_plan', true) end";
 
     /** Commits without waiting for a flush. A later durable commit also flushes this commit. */
@@ -141,7 +141,7 @@ public record PostgresDialect() implements Dialect {
         return new Sql(upsert, claim.values());
     }
 
-    Sql takeAllSql(TakeRules rules, List<Claim> claims, String result) {
+    public Sql takeAllSql(TakeRules rules, List<Claim> claims, String result) {
         return new Sql(
                 "insert into " + rules.table() + " as held " + rules.columns() + " select "
                         + rules.row("id, lock_name, lock_key, owner, ticket, thread", now(), "lease")

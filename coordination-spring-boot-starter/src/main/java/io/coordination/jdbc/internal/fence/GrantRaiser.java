@@ -2,12 +2,11 @@ package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
-import io.coordination.jdbc.internal.dialect.FencedGrant;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.sql.Claim;
-import io.coordination.jdbc.internal.sql.LeaseRow;
-import io.coordination.jdbc.internal.sql.TakeRules;
+import io.coordination.jdbc.internal.lock.Claim;
+import io.coordination.jdbc.internal.lock.LeaseRow;
+import io.coordination.jdbc.internal.lock.TakeRules;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
 import io.coordination.lock.internal.FenceableLease;

@@ -6,7 +6,7 @@ import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.transaction.LastStatement;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.sql.Connection;

@@ -3,7 +3,6 @@ package io.coordination.jdbc.internal.fence;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.dialect.FenceDialect;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
 import io.coordination.lock.LockNotAcquiredException;

@@ -4,7 +4,6 @@ import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.dialect.FenceDialect;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
 import io.coordination.jdbc.internal.fence.LeaseFence.Token;
 import io.coordination.jdbc.internal.transaction.IsolationLevels;

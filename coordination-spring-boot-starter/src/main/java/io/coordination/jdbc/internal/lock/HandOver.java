@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.lock;
 
-import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.lock.SharedWakeUps;
 import java.util.Comparator;
 import java.util.List;

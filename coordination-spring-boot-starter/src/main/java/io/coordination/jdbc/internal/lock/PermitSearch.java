@@ -1,8 +1,6 @@
 package io.coordination.jdbc.internal.lock;
 
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.sql.FoundPermit;
-import io.coordination.jdbc.internal.sql.LeaseRow;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.LeaseRelease;
 import io.coordination.lock.LeaseRequest;

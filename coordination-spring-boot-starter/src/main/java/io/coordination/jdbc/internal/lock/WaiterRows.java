@@ -2,9 +2,7 @@ package io.coordination.jdbc.internal.lock;
 
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.schema.TableFormat;
-import io.coordination.jdbc.internal.sql.Claim;
-import io.coordination.jdbc.internal.sql.LeaseRow;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.lock.Ticket;
 import java.util.Collection;
 import java.util.List;

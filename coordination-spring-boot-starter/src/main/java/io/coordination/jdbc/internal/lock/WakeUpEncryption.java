@@ -2,7 +2,6 @@ package io.coordination.jdbc.internal.lock;
 
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.sql.TakeRules;
 import io.coordination.lock.SharedWakeUps;
 import java.util.List;
 import java.util.Objects;

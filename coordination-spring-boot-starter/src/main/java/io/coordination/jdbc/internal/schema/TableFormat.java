@@ -2,7 +2,6 @@ package io.coordination.jdbc.internal.schema;
 
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.sql.HighWaterMarkUpdate;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

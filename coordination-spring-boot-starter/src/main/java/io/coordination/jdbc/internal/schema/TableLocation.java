@@ -8,7 +8,7 @@ import io.coordination.jdbc.internal.connection.PendingLookupException;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import java.sql.Connection;
 import java.util.Collections;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.coordination.jdbc.internal.transaction;
 
-import io.coordination.jdbc.internal.sql.Sql;
+import io.coordination.jdbc.internal.dialect.Sql;
 import java.util.function.Consumer;
 
 /**

@@ -8,7 +8,7 @@ import io.coordination.cache.internal.ClearReason;
 import io.coordination.channel.Channel;
 import io.coordination.channel.PeerChannel;
 import io.coordination.redis.RealRedis;
-import io.coordination.spring.defaults.Applications;
+import io.coordination.spring.internal.lifecycle.Applications;
 import io.coordination.spring.internal.cache.CachingInstance.CacheAdviceOutside;
 import io.coordination.stomp.FreePort;
 import io.coordination.test.network.Wire;

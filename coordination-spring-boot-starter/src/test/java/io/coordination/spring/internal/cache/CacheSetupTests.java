@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.coordination.redis.RealRedis;
 import io.coordination.spring.autoconfigure.EnableStarter;
-import io.coordination.spring.defaults.Applications;
+import io.coordination.spring.internal.lifecycle.Applications;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;

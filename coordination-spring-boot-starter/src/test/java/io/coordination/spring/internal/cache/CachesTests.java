@@ -12,7 +12,7 @@ import io.coordination.TransactionAbortedException;
 import io.coordination.cache.internal.ClearReason;
 import io.coordination.channel.Channel;
 import io.coordination.redis.RealRedis;
-import io.coordination.spring.defaults.Applications;
+import io.coordination.spring.internal.lifecycle.Applications;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;

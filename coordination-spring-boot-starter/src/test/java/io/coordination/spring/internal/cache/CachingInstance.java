@@ -8,7 +8,7 @@ import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
 import io.coordination.cache.internal.CacheCounts;
 import io.coordination.cache.internal.ClearReason;
 import io.coordination.redis.RealRedis;
-import io.coordination.spring.defaults.Applications;
+import io.coordination.spring.internal.lifecycle.Applications;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

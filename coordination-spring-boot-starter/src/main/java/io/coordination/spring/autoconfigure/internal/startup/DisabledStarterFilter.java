@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure.internal.startup;
 
+import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
 import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;

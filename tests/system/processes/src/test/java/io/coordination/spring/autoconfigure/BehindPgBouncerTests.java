@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.channel.Channel;
 import io.coordination.jdbc.PgBouncer;
 import io.coordination.lock.Resource;
-import io.coordination.spring.autoconfigure.internal.store.JdbcWakeUps;
+import io.coordination.spring.internal.lock.JdbcWakeUps;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,0 +1,61 @@
+package io.coordination.jdbc.internal.dialect;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+
+/** A builder for the text of an SQL statement and its parameters. */
+public final class Sql {
+
+    private final StringBuilder text = new StringBuilder();
+    private final List<Object> values = new ArrayList<>();
+
+    public Sql(String initialText, Object... parameters) {
+        add(initialText, parameters);
+    }
+
+    /** Converts a duration to microseconds, the unit of all times in the starter's tables. */
+    public static long toMicros(Duration duration) {
+        return duration.toNanos() / 1_000;
+    }
+
+    /** Returns the value for a parameter that is an array of texts. */
+    public static <T> String[] toTextArray(List<T> items, Function<T, String> text) {
+        String[] texts = new String[items.size()];
+        Arrays.setAll(texts, index -> text.apply(items.get(index)));
+        return texts;
+    }
+
+    public Sql add(String part, Object... parameters) {
+        text.append(part);
+        values.addAll(Arrays.asList(parameters));
+        return this;
+    }
+
+    public Sql add(Sql part) {
+        text.append(part.text);
+        values.addAll(part.values);
+        return this;
+    }
+
+    /** Appends an SQL fragment for each item, joined by the separator. */
+    public <T> Sql addEach(Collection<T> items, String separator, Function<T, Sql> part) {
+        String delimiter = "";
+        for (T item : items) {
+            add(delimiter).add(part.apply(item));
+            delimiter = separator;
+        }
+        return this;
+    }
+
+    public String text() {
+        return text.toString();
+    }
+
+    public Object[] values() {
+        return values.toArray();
+    }
+}

@@ -1,0 +1,89 @@
+package io.coordination.spring.internal.advice;
+
+import io.coordination.spring.internal.annotation.MethodCall;
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.spring.internal.lock.BlockingCall;
+import io.coordination.spring.internal.lock.DeclaredLock;
+import io.coordination.spring.internal.job.JobMethod;
+import io.coordination.spring.internal.election.LeaderMethod;
+import io.coordination.spring.internal.lock.LockedMethod;
+import io.coordination.spring.internal.operation.BlockingOperation;
+import io.coordination.spring.internal.operation.OperationGraph;
+import io.coordination.spring.internal.operation.OperationMethod;
+import io.coordination.spring.internal.operation.RollbackMethod;
+import io.coordination.spring.internal.operation.FluxOperation;
+import io.coordination.spring.internal.operation.MonoOperation;
+import io.coordination.spring.internal.lock.ReactiveCall;
+import io.coordination.spring.internal.job.ReactiveJob;
+import io.coordination.spring.internal.lock.RunningTransaction;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * The parsed annotations of a method. A component is null if its annotation is missing or invalid.
+ *
+ * @param operation the operation, including the lock if there is one
+ * @param declaration the operation as other operations refer to it; present even if the annotation is invalid
+ */
+public record AnnotatedMethod(
+        @Nullable LockedMethod lock,
+        @Nullable OperationMethod operation,
+        @Nullable LeaderMethod leader,
+        @Nullable JobMethod job,
+        OperationGraph.@Nullable Declaration declaration) {
+
+    public List<DeclaredLock> declaredLocks() {
+        return lock == null ? List.of() : lock.declaredLocks();
+    }
+
+    boolean isFenced() {
+        return declaredLocks().stream().anyMatch(declared -> declared.options().fenced());
+    }
+
+    SelfInvocations.Annotations summarize(Method method, Class<?> targetClass) {
+        AtomicOperation annotation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
+        return new SelfInvocations.Annotations(
+                declaredLocks().stream()
+                        .map(declared -> declared.name() + "\n"
+                                + (declared.key() == null
+                                        ? ""
+                                        : declared.key().expression().toStringAST()))
+                        .collect(Collectors.toSet()),
+                leader == null ? null : leader.group(),
+                operation != null,
+                annotation == null
+                        ? List.of()
+                        : new RollbackMethod.Finder(annotation.rollback(), method, targetClass).candidates());
+    }
+
+    /** Chooses how to run calls, based on the annotations and the method's return type. */
+    MethodCall call(RunningTransaction transaction) {
+        MethodCall call = MethodCall.PROCEED;
+        if (operation != null) {
+            call = switch (operation.result()) {
+                case MONO -> new MonoOperation(operation);
+                case FLUX -> new FluxOperation(operation);
+                default -> new BlockingOperation(operation, transaction);
+            };
+        } else if (lock != null) {
+            call = switch (lock.returnType()) {
+                case MONO, FLUX -> new ReactiveCall(lock);
+                default -> new BlockingCall(lock, transaction);
+            };
+        }
+        if (job == null) {
+            return restrictToLeader(call);
+        }
+        // Only the leader may claim a tick (a scheduled execution of the job)
+        return job.locked().returnType().isPublisher()
+                ? new ReactiveJob(job, call)
+                : job.withCompletionReporting(restrictToLeader(job.withTickClaim(call)));
+    }
+
+    private MethodCall restrictToLeader(MethodCall call) {
+        return leader == null ? call : leader.wrap(call);
+    }
+}

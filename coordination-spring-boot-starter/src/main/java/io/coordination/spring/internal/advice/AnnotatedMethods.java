@@ -1,0 +1,308 @@
+package io.coordination.spring.internal.advice;
+
+import io.coordination.spring.internal.annotation.MethodCall;
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.CausalListener;
+import io.coordination.annotation.LeaderOnly;
+import io.coordination.annotation.WithLock;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.internal.fence.MethodFencing;
+import io.coordination.spring.internal.job.LockOnlyWarning;
+import io.coordination.spring.job.JobFinder;
+import io.coordination.spring.job.ScheduledCalls;
+import io.coordination.spring.job.ScheduledMethod;
+import io.coordination.spring.method.ConfiguredLocks;
+import io.coordination.spring.method.CoroutineCall;
+import io.coordination.spring.method.InvalidAnnotationException;
+import io.coordination.spring.internal.annotation.AnnotationAttributes;
+import io.coordination.spring.internal.annotation.MethodNames;
+import io.coordination.spring.internal.annotation.Mocks;
+import io.coordination.spring.internal.annotation.ProxyMethod;
+import io.coordination.spring.internal.annotation.ReturnType;
+import io.coordination.spring.internal.annotation.Signatures;
+import io.coordination.spring.internal.lock.DeclaredLock;
+import io.coordination.spring.internal.job.JobMethod;
+import io.coordination.spring.internal.election.LeaderMethod;
+import io.coordination.spring.internal.lock.LockedMethod;
+import io.coordination.spring.internal.operation.DurableMethods;
+import io.coordination.spring.internal.operation.OperationGraph;
+import io.coordination.spring.internal.operation.OperationMethod;
+import io.coordination.spring.internal.lock.RunningTransaction;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.core.MethodClassKey;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationConfigurationException;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Parses annotated methods. All of them are parsed at startup to report every problem, and each is parsed again on its
+ * first call.
+ */
+public final class AnnotatedMethods implements JobFinder {
+
+    private static final List<Class<? extends Annotation>> INTERCEPTED_ANNOTATIONS =
+            List.of(WithLock.class, AtomicOperation.class, LeaderOnly.class);
+    private static final List<Class<? extends Annotation>> ANNOTATIONS =
+            List.of(WithLock.class, AtomicOperation.class, LeaderOnly.class, CausalListener.class);
+
+    private final Map<MethodClassKey, MethodCall> calls = new ConcurrentHashMap<>();
+    private final ConfigurableBeanFactory beans;
+    private final ConfiguredLocks configuredLocks;
+    private final RunningTransaction transaction;
+    private final DurableMethods durableMethods;
+    private final ScheduledCalls scheduledCalls;
+    private final Supplier<DistributedLockManager> locks;
+    private final Supplier<AtomicOperationExecutor> executor;
+    private final Supplier<InstanceCoordinator> coordinator;
+
+    private final Supplier<MethodFencing> fencing;
+    private final LockOnlyWarning lockOnlyWarning = new LockOnlyWarning();
+    private volatile boolean jobFound;
+
+    public AnnotatedMethods(
+            ConfigurableBeanFactory beans,
+            ConfiguredLocks configuredLocks,
+            RunningTransaction transaction,
+            DurableMethods durableMethods,
+            ScheduledCalls scheduledCalls,
+            Supplier<DistributedLockManager> locks,
+            Supplier<AtomicOperationExecutor> executor,
+            Supplier<InstanceCoordinator> coordinator,
+            Supplier<MethodFencing> fencing) {
+        this.beans = beans;
+        this.configuredLocks = configuredLocks;
+        this.transaction = transaction;
+        this.durableMethods = durableMethods;
+        this.scheduledCalls = scheduledCalls;
+        this.locks = locks;
+        this.executor = executor;
+        this.coordinator = coordinator;
+        this.fencing = fencing;
+    }
+
+    /**
+     * Returns the cached strategy for running the invoked method, and parses its annotations on first use.
+     *
+     * @throws InvalidAnnotationException if the annotation is invalid. For beans known at startup, this would already
+     *     have prevented the application from starting.
+     */
+    MethodCall resolveCall(MethodInvocation invocation) {
+        Object target = invocation.getThis();
+        Class<?> type = target == null ? invocation.getMethod().getDeclaringClass() : target.getClass();
+        MethodClassKey key = new MethodClassKey(invocation.getMethod(), type);
+        MethodCall cached = calls.get(key);
+        if (cached == null) {
+            cached = read(invocation);
+            calls.put(key, cached);
+        }
+        return cached;
+    }
+
+    private MethodCall read(MethodInvocation invocation) {
+        Object target = invocation.getThis();
+        Class<?> type = target == null ? Proxy.class : AopUtils.getTargetClass(target);
+        Class<?> targetClass = ProxyMethod.isGeneratedImplementation(type)
+                ? invocation.getMethod().getDeclaringClass()
+                : type;
+        Method specificMethod = AopUtils.getMostSpecificMethod(invocation.getMethod(), targetClass);
+        // The target class of a repository does not implement the interface that carries the annotation
+        Method method = isIntercepted(specificMethod) ? specificMethod : invocation.getMethod();
+        List<String> problems = new ArrayList<>();
+        AnnotatedMethod annotated = read(method, targetClass, problems);
+        if (!problems.isEmpty()) {
+            String location = MethodNames.describe(method, targetClass);
+            throw new InvalidAnnotationException(
+                    problems.stream().map(problem -> location + ": " + problem).toList());
+        }
+        declareUnfencedLocks(annotated);
+        if (Signatures.isCoroutine(method)) {
+            return CoroutineCall.of(method, annotated);
+        }
+        MethodCall call = warnIfOnlyLocked(annotated, annotated.call(transaction));
+        Supplier<Runnable> aroundCall = annotated.isFenced() || annotated.leader() != null
+                ? fencing.get().aroundCalls(method, targetClass)
+                : null;
+        return aroundCall == null
+                ? call
+                : current -> {
+                    Runnable afterCall = aroundCall.get();
+                    try {
+                        return call.run(current);
+                    } finally {
+                        afterCall.run();
+                    }
+                };
+    }
+
+    /** A lock with permits, or one that holds each key for a minimum time, is not meant to be a job. */
+    private MethodCall warnIfOnlyLocked(AnnotatedMethod annotated, MethodCall call) {
+        for (DeclaredLock lock : annotated.declaredLocks()) {
+            boolean holdsEachKey =
+                    lock.key() != null && !lock.options().minimumHold().isZero();
+            if (lock.isSchedulerLock() && lock.options().permits() == 1 && !holdsEachKey) {
+                return invocation -> {
+                    lockOnlyWarning.check(
+                            lock.name(), "Add @Scheduled to the method, or schedule it with JobScheduler.");
+                    return call.run(invocation);
+                };
+            }
+        }
+        return call;
+    }
+
+    private void declareUnfencedLocks(AnnotatedMethod annotated) {
+        annotated.declaredLocks().stream()
+                .filter(lock -> !lock.options().fenced())
+                .forEach(lock -> fencing.get().declareUnfenced(lock.name()));
+    }
+
+    /** Adds the reasons why the method's locks cannot be fenced to {@code problems}. */
+    void validateFencing(AnnotatedMethod annotated, Method method, Class<?> targetClass, List<String> problems) {
+        declareUnfencedLocks(annotated);
+        LeaderMethod leader = annotated.leader();
+        boolean isRequired = annotated.declaredLocks().stream().anyMatch(DeclaredLock::requiresFencing)
+                || (leader != null && Boolean.TRUE.equals(leader.fenced()));
+        if (isRequired || annotated.isFenced()) {
+            boolean isCoroutine = Signatures.isCoroutine(method);
+            boolean isPublisher = ReturnType.of(method, targetClass).isPublisher() && !isCoroutine;
+            fencing.get()
+                    .validate(
+                            new MethodFencing.FencedMethod(method, targetClass, isRequired, isPublisher, isCoroutine),
+                            problems);
+        }
+    }
+
+    @Override
+    public @Nullable Job find(ScheduledMethod method) {
+        if (!isIntercepted(method.method()) || Mocks.isMock(method.target())) {
+            return null;
+        }
+        JobMethod job =
+                read(method.method(), method.targetClass(), new ArrayList<>()).job();
+        return job == null ? null : job.describe(method);
+    }
+
+    /** Returns whether any job was found. All beans are parsed before Spring schedules the first method. */
+    @Override
+    public boolean expectsJobs() {
+        return jobFound;
+    }
+
+    /** Parses the method's annotations and adds any errors to {@code problems}. */
+    AnnotatedMethod read(Method method, Class<?> targetClass, List<String> problems) {
+        int initialProblemCount = problems.size();
+        List<WithLock> lockAnnotations = Objects.requireNonNullElse(
+                findOrReportConflict(() -> DeclaredLock.findAnnotations(method), problems), List.of());
+        AtomicOperation operationAnnotation = findAnnotation(method, AtomicOperation.class, problems);
+        LeaderOnly leaderOnly = findAnnotation(method, LeaderOnly.class, problems);
+        if (lockAnnotations.isEmpty() && operationAnnotation == null && leaderOnly == null) {
+            if (problems.size() == initialProblemCount) {
+                problems.add("the method is not annotated.");
+            }
+            return new AnnotatedMethod(null, null, null, null, null);
+        }
+        String violation = ReturnType.findProblem(method);
+        if (violation != null) {
+            problems.add(violation + ".");
+        }
+        var lockAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
+        LockedMethod lock = lockAnnotations.isEmpty()
+                ? null
+                : LockedMethod.read(lockAnnotations, lockAttributes, configuredLocks, locks);
+        JobMethod job = lock == null ? null : JobMethod.read(lock, lockAttributes, scheduledCalls);
+        if (job != null) {
+            jobFound = true;
+        }
+        var operationAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
+        OperationMethod operation = operationAnnotation == null
+                ? null
+                : OperationMethod.read(operationAnnotation, operationAttributes, lock, durableMethods, executor);
+        var leaderAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
+        LeaderMethod leader = leaderOnly == null ? null : LeaderMethod.read(leaderOnly, leaderAttributes, coordinator);
+
+        boolean hasMultipleAnnotations = Stream.of(lock, operationAnnotation, leaderOnly)
+                        .filter(Objects::nonNull)
+                        .count()
+                > 1;
+        lockAttributes
+                .problems()
+                .forEach(problem -> problems.add(hasMultipleAnnotations ? "@WithLock: " + problem : problem));
+        operationAttributes
+                .problems()
+                .forEach(problem -> problems.add(hasMultipleAnnotations ? "@AtomicOperation: " + problem : problem));
+        leaderAttributes
+                .problems()
+                .forEach(problem -> problems.add(hasMultipleAnnotations ? "@LeaderOnly: " + problem : problem));
+        OperationGraph.Declaration declaration = operation == null ? null : operation.declaration();
+        return problems.size() == initialProblemCount
+                ? new AnnotatedMethod(lock, operation, leader, job, declaration)
+                : new AnnotatedMethod(null, null, null, null, declaration);
+    }
+
+    /**
+     * Returns the annotation merged with its composed annotations, or null if it is absent or has conflicting
+     * attributes.
+     */
+    public static <A extends Annotation> @Nullable A findAnnotation(
+            Method method, Class<A> type, List<String> problems) {
+        return findOrReportConflict(() -> AnnotatedElementUtils.findMergedAnnotation(method, type), problems);
+    }
+
+    private static <T> @Nullable T findOrReportConflict(Supplier<@Nullable T> search, List<String> problems) {
+        try {
+            return search.get();
+        } catch (AnnotationConfigurationException conflict) {
+            problems.add("the annotation has conflicting attributes: " + conflict.getMessage());
+            return null;
+        }
+    }
+
+    /** Finds the annotated methods of a type, including those annotated only on an interface. */
+    static Set<Method> findIn(Class<?> type) {
+        if (ProxyMethod.isGeneratedImplementation(type)) {
+            return Arrays.stream(type.getInterfaces())
+                    .flatMap(interfaceType -> findIn(interfaceType).stream())
+                    .collect(Collectors.toSet());
+        }
+        return isCandidate(type)
+                ? MethodIntrospector.selectMethods(
+                        type, (ReflectionUtils.MethodFilter) method -> hasAnyAnnotation(ANNOTATIONS, method))
+                : Set.of();
+    }
+
+    /** Returns false for classes that cannot carry our annotations, such as JDK classes. */
+    public static boolean isCandidate(Class<?> type) {
+        return AnnotationUtils.isCandidateClass(type, ANNOTATIONS);
+    }
+
+    static boolean isIntercepted(Method method) {
+        return hasAnyAnnotation(INTERCEPTED_ANNOTATIONS, method);
+    }
+
+    private static boolean hasAnyAnnotation(List<Class<? extends Annotation>> annotations, Method method) {
+        // Unlike AnnotatedElementUtils, this also finds repeated annotations
+        return annotations.stream().anyMatch(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)::isPresent);
+    }
+}

@@ -1,0 +1,5 @@
+/** Validates annotated methods, and passes their calls to the features. */
+@NullMarked
+package io.coordination.spring.internal.advice;
+
+import org.jspecify.annotations.NullMarked;

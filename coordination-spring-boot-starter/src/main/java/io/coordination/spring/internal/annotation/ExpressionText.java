@@ -1,0 +1,34 @@
+package io.coordination.spring.internal.annotation;
+
+import java.lang.reflect.Method;
+
+/**
+ * An expression as written in an annotation.
+ *
+ * @param owner describes the lock or operation in error messages
+ */
+public record ExpressionText(String attribute, String owner, String text, Method method) {
+
+    /**
+     * Creates the exception that fails a call whose expression has an invalid value. Falling back to one shared value
+     * for all such calls would be slow, or would hide a mistake.
+     */
+    IllegalArgumentException invalidValueException(String problem) {
+        return invalidValueException(problem, "It must be a value that distinguishes calls, such as an id.");
+    }
+
+    public IllegalArgumentException emptyCollectionException() {
+        return invalidValueException(
+                "has no elements", "A call must have at least one lock. Skip the call if there is nothing to lock.");
+    }
+
+    private IllegalArgumentException invalidValueException(String problem, String remedy) {
+        return new IllegalArgumentException("The " + attribute + " \"" + text + "\" of the " + owner + " " + problem
+                + " for this call of " + MethodNames.describe(method) + ". " + remedy);
+    }
+
+    @Override
+    public String toString() {
+        return attribute + " = \"" + text + "\"";
+    }
+}

@@ -1,0 +1,44 @@
+package io.coordination.spring.internal.fence;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.ClassUtils;
+
+/** Fencing for annotated methods. */
+public interface MethodFencing {
+
+    /** @param isRequired whether fencing is set for this lock, rather than for all locks */
+    record FencedMethod(
+            Method method, Class<?> targetClass, boolean isRequired, boolean isPublisher, boolean isCoroutine) {
+
+        /** Adds a problem if the method requires fencing, and otherwise logs a warning. */
+        void reportObstacle(String obstacle, List<String> problems) {
+            if (isRequired) {
+                problems.add("fenced: " + obstacle + " Check the fencing token yourself, and remove the setting.");
+            } else {
+                LoggerFactory.getLogger("io.coordination.lock")
+                        .warn(
+                                "{} is not fenced: {} Check the fencing token yourself, and set fenced = false.",
+                                ClassUtils.getQualifiedMethodName(method, targetClass),
+                                obstacle);
+            }
+        }
+    }
+
+    /** Adds the reasons why the method cannot be fenced although it asks for that. Called at startup. */
+    void validate(FencedMethod method, List<String> problems);
+
+    /** Notes that an annotated method uses the lock without fencing, so that this causes no warning. */
+    default void declareUnfenced(String lockName) {}
+
+    /**
+     * Returns a callback to run before each call, or null if the method needs none. The callback returns an action
+     * to run after the call.
+     */
+    default @Nullable Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
+        return null;
+    }
+}

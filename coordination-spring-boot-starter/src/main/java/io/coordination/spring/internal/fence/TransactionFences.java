@@ -1,0 +1,218 @@
+package io.coordination.spring.internal.fence;
+
+import io.coordination.jdbc.internal.fence.TokenRaiser;
+import io.coordination.jdbc.internal.fence.TransactionFence;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.lock.Lease;
+import io.coordination.lock.internal.FenceableLease;
+import io.coordination.lock.internal.FencingListener;
+import io.coordination.runtime.SanitizingLogger;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.beans.BeansException;
+
+/** Fences each transaction that begins under a fenced lease, or in which such a lease is acquired. Thread-safe. */
+public final class TransactionFences implements FencingListener, TransactionFence.Problems {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
+    private static final int MAX_WARNINGS = 1_000;
+
+    /** Without a limit, a bulk job that begins a transaction for each of its locks would take quadratic time. */
+    private static final int MAX_RETAINED_LEASES = 10;
+
+    /** How the next lease that a transaction's thread acquires is used. */
+    enum Use {
+        /** It may be released before the commit. */
+        FROM_CODE,
+        /** An annotated method leaves it to the transaction. */
+        UNTIL_COMMIT,
+        /** An annotated method suspends the transaction. */
+        OUTSIDE
+    }
+
+    private final Supplier<TokenRaiser> lookup;
+    private final Consumer<Lease> retainer;
+    private final boolean isDefault;
+    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+
+    /** The locks for which an annotation switches fencing off. */
+    final Set<String> unfencedNames = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable TokenRaiser raiser;
+    private volatile @Nullable ThreadLeases threadLeases;
+
+    /**
+     * @param retainer keeps a lease until the thread's transaction has ended
+     * @param isDefault whether all locks are fenced, in which case an unsupported database is no error
+     */
+    public TransactionFences(Supplier<TokenRaiser> lookup, Consumer<Lease> retainer, boolean isDefault) {
+        this.lookup = lookup;
+        this.retainer = retainer;
+        this.isDefault = isDefault;
+    }
+
+    @Override
+    public void connect(ThreadLeases leases) {
+        threadLeases = leases;
+    }
+
+    /** Empty if the application has defined a lock manager of its own. */
+    Optional<ThreadLeases> threadLeases() {
+        return Optional.ofNullable(threadLeases);
+    }
+
+    TokenRaiser raiser() {
+        TokenRaiser known = raiser;
+        if (known == null) {
+            known = lookup.get();
+            raiser = known;
+        }
+        return known;
+    }
+
+    static AtomicReference<Use> nextUse(ThreadTransaction transaction) {
+        return transaction.attribute(Use.class, unused -> new AtomicReference<>(Use.FROM_CODE));
+    }
+
+    void afterBegin(ThreadTransaction transaction) {
+        List<FenceableLease> leases = threadLeases().map(ThreadLeases::list).orElse(List.of());
+        List<FenceableLease> retained = leases.size() <= MAX_RETAINED_LEASES
+                ? List.of()
+                : fenced(leases).stream().filter(FenceableLease::isRetained).toList();
+        if (retained.size() > MAX_RETAINED_LEASES) {
+            leases = leases.stream().filter(lease -> !lease.isRetained()).toList();
+            if (!transaction.isReadOnly()) {
+                warnOnce(
+                        retained.get(0),
+                        "does not fence a new transaction, because its method has returned, and an outer transaction keeps more than "
+                                + MAX_RETAINED_LEASES
+                                + " such locks. If the new transaction needs the lock, acquire it there again.");
+            }
+        }
+        fence(transaction, leases, TransactionFence::beginUnder);
+    }
+
+    @Override
+    public void beforeWork(List<FenceableLease> leases) {
+        ThreadTransaction transaction = ThreadTransaction.open();
+        if (transaction == null || nextUse(transaction).get() == Use.OUTSIDE) {
+            raise(fenced(leases));
+            return;
+        }
+        Use use = nextUse(transaction).getAndSet(Use.FROM_CODE);
+        fence(transaction, leases, (fence, fenced) -> {
+            List<FenceableLease> added = fence.join(fenced);
+            if (use == Use.FROM_CODE) {
+                fence.expectRelease(added);
+            } else {
+                fence.watch();
+            }
+        });
+    }
+
+    private void raise(List<FenceableLease> fenced) {
+        try {
+            if (!fenced.isEmpty()) {
+                raiser().beforeWork(fenced);
+            }
+        } catch (BeansException startingOrClosing) {
+            log.debug(
+                    "The database is not available yet, so the first transaction raises the token", startingOrClosing);
+        }
+    }
+
+    /** Called before the starter reads entities again. */
+    public void beforeRead(Connection connection) {
+        List<FenceableLease> fenced = fenced(threadLeases()
+                .filter(any -> ThreadTransaction.current() == null)
+                .map(ThreadLeases::list)
+                .orElse(List.of()));
+        if (!fenced.isEmpty()) {
+            raiser().beforeRead(connection, fenced);
+        }
+    }
+
+    private static List<FenceableLease> fenced(List<FenceableLease> leases) {
+        List<FenceableLease> fenced = new ArrayList<>(leases);
+        fenced.removeIf(lease -> !lease.isFenced());
+        return fenced;
+    }
+
+    private void fence(
+            ThreadTransaction transaction,
+            List<FenceableLease> leases,
+            BiConsumer<TransactionFence, List<FenceableLease>> add) {
+        for (FenceableLease lease : leases) {
+            if (!transaction.isReadOnly()
+                    && transaction.connection() != null
+                    && lease.ignoresConfiguredFencing()
+                    && !unfencedNames.contains(lease.resource().name())) {
+                warnOnce(
+                        lease,
+                        "is configured as fenced, but a transaction runs under it with unfenced LockOptions, and"
+                                + " can lose an update. Start from DistributedLockManager.optionsFor instead of"
+                                + " LockOptions.defaults(), or set coordination.locks.names.<name>.fenced=false.");
+            }
+        }
+        List<FenceableLease> fenced = fenced(leases);
+        TransactionFence fence = fenced.isEmpty() ? null : TransactionFence.of(raiser(), transaction, this);
+        if (fence != null) {
+            add.accept(fence, fenced);
+        } else if (!fenced.isEmpty()
+                && !transaction.isReadOnly()
+                && (transaction.flushesInCommit() || raiser().database.isUsedBy(transaction))) {
+            onUnsupported(fenced.get(0));
+        } else {
+            raise(fenced);
+        }
+    }
+
+    @Override
+    public void beforeRelease(FenceableLease lease) {
+        ThreadTransaction transaction = raiser == null ? null : ThreadTransaction.open();
+        TransactionFence fence = transaction == null ? null : TransactionFence.of(raiser(), transaction, this);
+        try {
+            if (fence != null && !fence.tryRemove(lease)) {
+                retainer.accept(lease);
+            }
+        } catch (RuntimeException lost) {
+            log.debug("A transaction cannot keep its lease, so its commit fails", lost);
+        }
+    }
+
+    @Override
+    public void onUnsupported(Lease lease) {
+        String problem =
+                "cannot fence its transaction. That needs PostgreSQL, MariaDB or MySQL, or H2 with the fence table,"
+                        + " and a transaction manager that exposes its connection. Check the fencing token yourself, and set"
+                        + " fenced = false.";
+        if (!isDefault) {
+            throw new IllegalStateException("The lock " + lease.resource().name() + " " + problem);
+        }
+        warnOnce(lease, problem);
+    }
+
+    @Override
+    public void onLateRouting(Lease lease) {
+        warnOnce(
+                lease,
+                "has a transaction that chose its database after it began. That transaction could not wait for the"
+                        + " delayed commit of an earlier holder. Choose the tenant before the transaction begins.");
+    }
+
+    private void warnOnce(Lease lease, String problem) {
+        if (warnings.size() < MAX_WARNINGS && warnings.add(lease.resource().name() + problem)) {
+            log.warn("The lock {} {} This is logged once.", lease.resource().name(), problem);
+        }
+    }
+}

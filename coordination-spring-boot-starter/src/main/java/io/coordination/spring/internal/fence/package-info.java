@@ -1,0 +1,8 @@
+/**
+ * Fences the transactions under locks with {@code fenced = true}. Start reading at {@code TransactionFences}. Not for
+ * applications: any release may change it.
+ */
+@NullMarked
+package io.coordination.spring.internal.fence;
+
+import org.jspecify.annotations.NullMarked;

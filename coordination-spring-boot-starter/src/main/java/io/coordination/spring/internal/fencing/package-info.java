@@ -1,8 +1,0 @@
-/**
- * Fences the transactions under locks with {@code fenced = true}. Start reading at {@code TransactionFences}. Not for
- * applications: any release may change it.
- */
-@NullMarked
-package io.coordination.spring.internal.fencing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Re-reads or discards the data that a thread cached before it acquired a lock. Start reading at
- * {@code HibernateSessionRefresher}. Not for applications: any release may change it.
- */
-@NullMarked
-package io.coordination.spring.internal.fresh;
-
-import org.jspecify.annotations.NullMarked;

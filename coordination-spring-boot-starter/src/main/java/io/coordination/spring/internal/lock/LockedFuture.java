@@ -1,0 +1,69 @@
+package io.coordination.spring.internal.lock;
+
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLostException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** A future that releases the lease when the stage returned by a method completes, and completes after the release. */
+final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T> {
+
+    private final CompletableFuture<?> work;
+    private final Lease lease;
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
+
+    private LockedFuture(CompletableFuture<?> work, Lease lease) {
+        this.work = work;
+        this.lease = lease;
+    }
+
+    static <T extends @Nullable Object> LockedFuture<T> of(
+            CompletionStage<T> stage, Lease lease, boolean abortOnLeaseLoss) {
+        LockedFuture<T> future = new LockedFuture<>(stage.toCompletableFuture(), lease);
+        if (abortOnLeaseLoss) {
+            lease.onLost(loss -> future.abort());
+        }
+        stage.whenComplete(future::releaseAndComplete);
+        return future;
+    }
+
+    /**
+     * Releases the lease even if the work ignores the cancellation. Cancelling a dependent stage neither releases the
+     * lease nor cancels the work.
+     */
+    @Override
+    public boolean cancel(boolean mayInterruptIfRunning) {
+        lease.close();
+        boolean cancelled = super.cancel(mayInterruptIfRunning);
+        work.cancel(mayInterruptIfRunning);
+        return cancelled;
+    }
+
+    private void abort() {
+        releaseAndComplete(null, null);
+        work.cancel(true);
+    }
+
+    // Checks for a loss before the release, because a released lease no longer reports that it was lost
+    private void releaseAndComplete(@Nullable T value, @Nullable Throwable failure) {
+        if (hasEnded.compareAndSet(false, true)) {
+            LeaseLostException lost = LostLeases.findLossException(lease);
+            Object unused = lease.closeAsync().thenRun(() -> completeWith(value, failure, lost));
+        }
+    }
+
+    private void completeWith(@Nullable T value, @Nullable Throwable failure, @Nullable LeaseLostException lost) {
+        if (failure != null) {
+            if (lost != null) {
+                failure.addSuppressed(lost);
+            }
+            completeExceptionally(failure);
+        } else if (lost != null) {
+            completeExceptionally(lost);
+        } else {
+            complete(value);
+        }
+    }
+}

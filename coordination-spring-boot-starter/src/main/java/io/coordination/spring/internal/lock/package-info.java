@@ -1,0 +1,5 @@
+/** Locks and {@code @WithLock}. */
+@NullMarked
+package io.coordination.spring.internal.lock;
+
+import org.jspecify.annotations.NullMarked;

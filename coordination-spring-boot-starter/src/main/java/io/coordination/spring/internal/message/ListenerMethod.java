@@ -1,0 +1,69 @@
+package io.coordination.spring.internal.message;
+
+import io.coordination.causal.MessageHandler;
+import io.coordination.causal.ReceivedMessage;
+import io.coordination.spring.method.BlockingCoroutine;
+import io.coordination.spring.internal.annotation.ProxyMethod;
+import io.coordination.spring.internal.annotation.Signatures;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Delivers messages to an annotated method. The bean is looked up for each message, because it may be lazy or scoped.
+ */
+final class ListenerMethod implements MessageHandler<Object> {
+
+    static final String PROXY_PROBLEM =
+            "its proxy does not delegate this method. Make the method public and not final; if the"
+                    + " proxy is interface-based, add the method to an interface, or set"
+                    + " spring.aop.proxy-target-class to true.";
+
+    final Method method;
+    final ListenerParameters parameters;
+
+    private final BeanFactory beanFactory;
+    private final String beanName;
+    private volatile @Nullable ResolvedMethod resolvedMethod;
+
+    ListenerMethod(BeanFactory beanFactory, String beanName, Method method, ListenerParameters parameters) {
+        this.beanFactory = beanFactory;
+        this.beanName = beanName;
+        this.method = method;
+        this.parameters = parameters;
+    }
+
+    @Override
+    public void handle(ReceivedMessage<Object> message) throws Exception {
+        Object bean = bean();
+        ResolvedMethod cached = resolvedMethod;
+        if (cached == null || cached.type != bean.getClass()) {
+            Method found = findInvocableMethod(bean, method);
+            if (found == null) {
+                throw new IllegalStateException(
+                        "The bean \"" + beanName + "\" cannot receive messages: " + PROXY_PROBLEM);
+            }
+            ReflectionUtils.makeAccessible(found);
+            cached = new ResolvedMethod(bean.getClass(), found);
+            resolvedMethod = cached;
+        }
+        if (Signatures.isCoroutine(method)) {
+            BlockingCoroutine.run(bean, cached.method, parameters.resolveArguments(message));
+        } else {
+            ProxyMethod.call(bean, cached.method, parameters.resolveArguments(message));
+        }
+    }
+
+    Object bean() {
+        return beanFactory.getBean(beanName);
+    }
+
+    /** Returns the method to invoke on the bean through its proxy, or null if the proxy does not delegate the call. */
+    static @Nullable Method findInvocableMethod(Object bean, Method method) {
+        return AopUtils.isAopProxy(bean) ? ProxyMethod.of(bean, method) : method;
+    }
+
+    private record ResolvedMethod(Class<?> type, Method method) {}
+}

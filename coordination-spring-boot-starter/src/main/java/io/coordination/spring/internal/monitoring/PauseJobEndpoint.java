@@ -1,0 +1,29 @@
+package io.coordination.spring.internal.monitoring;
+
+import io.coordination.spring.actuate.Operator;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+
+/** Lets an operator pause and resume a scheduled job on all instances. */
+@Endpoint(id = "pausejob", defaultAccess = Access.NONE)
+public final class PauseJobEndpoint {
+
+    private final PauseActions actions;
+
+    public PauseJobEndpoint(PauseActions actions) {
+        this.actions = actions;
+    }
+
+    @WriteOperation
+    public PauseActions.Result pause(String name, SecurityContext security) {
+        return actions.pause(name, Operator.of(security));
+    }
+
+    @DeleteOperation
+    public PauseActions.Result resume(String name, SecurityContext security) {
+        return actions.resume(name, Operator.of(security));
+    }
+}

@@ -1,0 +1,94 @@
+package io.coordination.spring.internal.operation;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.operation.OnAbandoned;
+import io.coordination.operation.OperationOptions;
+import io.coordination.operation.Priority;
+import io.coordination.operation.WhenDuplicate;
+import io.coordination.spring.internal.annotation.AnnotationAttributes;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the attributes of {@code @AtomicOperation} as overrides of the executor's defaults. */
+final class AnnotatedOperationSettings {
+
+    private static final String NO_LIMIT = "none";
+
+    private final AnnotationAttributes attributes;
+    private UnaryOperator<OperationOptions> overrides = options -> options;
+
+    private AnnotatedOperationSettings(AnnotationAttributes attributes) {
+        this.attributes = attributes;
+    }
+
+    static UnaryOperator<OperationOptions> read(AtomicOperation annotation, AnnotationAttributes attributes) {
+        AnnotatedOperationSettings settings = new AnnotatedOperationSettings(attributes);
+        settings.read(annotation);
+        return settings.overrides;
+    }
+
+    private void read(AtomicOperation annotation) {
+        readLimit("timeout", annotation.timeout(), OperationOptions::withTimeout);
+        readLimit("queueTimeout", annotation.queueTimeout(), OperationOptions::withQueueTimeout);
+        readLimit("deadline", annotation.deadline(), OperationOptions::withDeadline);
+        readDuration("retryBackoff", annotation.retryBackoff(), (o, value) -> o.withRetries(o.retries(), value));
+        readDuration("cancelGrace", annotation.cancelGrace(), OperationOptions::withCancelGrace);
+        readDuration("rollbackTimeout", annotation.rollbackTimeout(), OperationOptions::withRollbackTimeout);
+        readNumber("retries", annotation.retries(), (o, value) -> o.withRetries(value, o.retryBackoff()));
+        readNumber("rollbackAttempts", annotation.rollbackAttempts(), OperationOptions::withRollbackAttempts);
+        addOverride(
+                attributes.<Priority>readSingleValue("priority", annotation.priority()),
+                OperationOptions::withPriority);
+        addOverride(
+                attributes.<Boolean>readSingleValue("interrupt", annotation.interrupt()),
+                OperationOptions::withInterrupt);
+        addOverride(
+                attributes.<OnAbandoned>readSingleValue("onAbandoned", annotation.onAbandoned()),
+                OperationOptions::withOnAbandoned);
+        addOverride(
+                attributes.<WhenDuplicate>readSingleValue("whenDuplicate", annotation.whenDuplicate()),
+                OperationOptions::withWhenDuplicate);
+    }
+
+    private void readLimit(
+            String attribute, String text, BiFunction<OperationOptions, @Nullable Duration, OperationOptions> change) {
+        String resolved = attributes.text(attribute, text);
+        if (resolved.equals(NO_LIMIT)) {
+            append(options -> change.apply(options, null));
+        } else {
+            readDuration(attribute, resolved, change);
+        }
+    }
+
+    private void readDuration(
+            String attribute, String text, BiFunction<OperationOptions, Duration, OperationOptions> change) {
+        OperationOptions defaults = OperationOptions.defaults();
+        addOverride(
+                attributes.readDuration(
+                        attribute, text, value -> Objects.requireNonNull(change.apply(defaults, value))),
+                change);
+    }
+
+    private void readNumber(
+            String attribute, int number, BiFunction<OperationOptions, Integer, OperationOptions> change) {
+        OperationOptions defaults = OperationOptions.defaults();
+        addOverride(
+                attributes.readNumber(
+                        attribute, number, value -> Objects.requireNonNull(change.apply(defaults, value))),
+                change);
+    }
+
+    private <T> void addOverride(@Nullable T value, BiFunction<OperationOptions, T, OperationOptions> change) {
+        if (value != null) {
+            append(options -> change.apply(options, value));
+        }
+    }
+
+    private void append(UnaryOperator<OperationOptions> change) {
+        UnaryOperator<OperationOptions> previous = overrides;
+        overrides = options -> change.apply(previous.apply(options));
+    }
+}

@@ -1,0 +1,56 @@
+package io.coordination.spring.internal.timer;
+
+import io.coordination.causal.ReceivedMessage;
+import io.coordination.causal.Subscriber;
+import io.coordination.durable.OncePerApplication;
+import io.coordination.spring.internal.message.MessageSubscribers;
+import io.coordination.state.SharedStateStore;
+import io.coordination.state.StateDefinition;
+import io.coordination.state.internal.StateTimeout;
+import io.coordination.state.internal.StateTimers;
+import io.coordination.timer.internal.TimerName;
+import io.coordination.timer.internal.TimerService;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/**
+ * Gives each definition with timeouts a durable topic and a listener of its own. So only the instances that have the
+ * definition get its timeouts.
+ */
+public record StateTimersFactory(ListableBeanFactory beans, SharedStateStore states) implements StateTimers.Factory {
+
+    @Override
+    public StateTimers create(String name, Object definition, StateTimers.Handler handler) {
+        if (!beans.getBeansOfType(StateDefinition.class, false, false).containsValue(definition)) {
+            throw new IllegalStateException("The state definition \"" + name + "\" has timeouts, so it must be a"
+                    + " singleton bean. Any instance may have to run them.");
+        }
+        String topic = TimerName.STATE_TOPIC_PREFIX + name;
+        Subscriber<String> subscriber =
+                Subscriber.of(topic, String.class, new Listener(handler)).withOptions(OncePerApplication.DEFAULTS);
+        TimerSetup setup = beans.getBean(TimerSetup.class);
+        TimerService service = setup.service();
+        JdbcStateTimers timers = new JdbcStateTimers(topic, service, states, setup.dataSource());
+        setup.requireAtStartup(() -> timers.writeAtomically(() -> true));
+        if (beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null) {
+            throw new IllegalStateException("The timeouts of \"" + name + "\" need a transaction manager for the"
+                    + " application's DataSource. Define one, or mark it as primary.");
+        }
+        service.topics.addBeforeStart(topic);
+        beans.getBean(MessageSubscribers.class).add(subscriber);
+        return timers;
+    }
+
+    private record Listener(StateTimers.Handler handler) implements OncePerApplication<String> {
+
+        @Override
+        public String key(ReceivedMessage<String> message) {
+            return StateTimeout.parse(message.payload()).entry();
+        }
+
+        @Override
+        public void handle(ReceivedMessage<String> message) throws InterruptedException {
+            handler.handle(StateTimeout.parse(message.payload()));
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.coordination.spring.internal.operation;
+
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.operation.WhenDuplicate;
+import io.coordination.spring.internal.transaction.Entities.Card;
+import io.coordination.spring.internal.transaction.Shop.Access;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongToIntFunction;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Tests calls that repeat the id of an operation whose result depends on a transaction. */
+@Tag("integration")
+class RepeatedCallTests {
+
+    static class Payments {
+        private final AtomicInteger charges = new AtomicInteger();
+
+        @AtomicOperation(name = "charge", id = "#p0", durable = true)
+        @Transactional
+        public int charge(long id) {
+            return charges.incrementAndGet();
+        }
+
+        @AtomicOperation(name = "join", id = "#p0", durable = true, whenDuplicate = WhenDuplicate.JOIN)
+        @Transactional
+        public int chargeOrJoin(long id) {
+            return charges.incrementAndGet();
+        }
+
+        @AtomicOperation(name = "in-memory", id = "#p0", whenDuplicate = WhenDuplicate.JOIN)
+        @Transactional
+        public int chargeInMemory(long id) {
+            return charges.incrementAndGet();
+        }
+    }
+
+    static class Cards {
+        private final EntityManager entities;
+
+        Cards(EntityManagerFactory factory) {
+            entities = SharedEntityManagerCreator.createSharedEntityManager(factory);
+        }
+
+        @AtomicOperation(name = "load", id = "#p0", durable = true)
+        @Transactional
+        public Card load(long id) {
+            Card card = entities.find(Card.class, id);
+            card.balance += 10;
+            return card;
+        }
+    }
+
+    private static Shop shop;
+
+    @BeforeAll
+    static void start() {
+        shop = Shop.start(Server.POSTGRESQL.createDatabase(), Access.JPA, List.of(Payments.class, Cards.class));
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+    }
+
+    @Test
+    void secondCallInTheSameTransactionGetsTheFirstResult() {
+        Payments payments = shop.bean(Payments.class);
+        for (LongToIntFunction charge : List.<LongToIntFunction>of(payments::charge, payments::chargeOrJoin)) {
+            long id = Shop.newId();
+            List<Integer> results = new ArrayList<>();
+
+            shop.inTransaction(() -> results.addAll(List.of(charge.applyAsInt(id), charge.applyAsInt(id))));
+
+            assertThat(results).containsOnly(charge.applyAsInt(id));
+        }
+    }
+
+    @Test
+    void operationInMemoryDoesNotWaitForItsOwnTransaction() {
+        Payments payments = shop.bean(Payments.class);
+        long id = Shop.newId();
+
+        shop.inTransaction(() -> assertThat(List.of(payments.chargeInMemory(id), payments.chargeInMemory(id)))
+                .hasSize(2));
+    }
+
+    @Test
+    void secondCallInAnInnerTransactionIsRefusedAtOnce() {
+        Payments payments = shop.bean(Payments.class);
+        TransactionTemplate inner = shop.transaction(TransactionDefinition.ISOLATION_DEFAULT);
+        inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        long id = Shop.newId();
+
+        shop.inTransaction(() -> {
+            payments.chargeOrJoin(id);
+            assertThatException()
+                    .isThrownBy(() -> inner.execute(status -> payments.chargeOrJoin(id)))
+                    .withMessageContaining("Repeat the call after that transaction has ended");
+        });
+    }
+
+    @Test
+    void storedEntityHasTheVersionThatWasWritten() {
+        Cards cards = shop.bean(Cards.class);
+        shop.outside.update("insert into card (id) values (1), (2)");
+
+        Card alone = cards.load(1);
+        Card inOuterTransaction =
+                shop.transaction(TransactionDefinition.ISOLATION_DEFAULT).execute(status -> cards.load(2));
+
+        assertThat(List.of(alone, inOuterTransaction, cards.load(1), cards.load(2)))
+                .extracting(card -> card.balance, card -> card.version)
+                .containsOnly(tuple(10, 1));
+    }
+}
