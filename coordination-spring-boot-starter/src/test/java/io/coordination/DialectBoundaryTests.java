@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class DialectBoundaryTests {
 
     private static final Path SOURCES = Path.of("src/main/java/io/coordination");
-    private static final Pattern EXEMPT =
-            Pattern.compile("jdbc/(internal/(dialect|notification)/.*|PostgresWakeUps.java|FallbackMailbox.java)");
+    private static final Pattern EXEMPT = Pattern.compile(
+            "jdbc/(internal/(dialect|notification)/.*|.*(Dialect|FencedGrant|PostgresPermitSearch).java|PostgresWakeUps.java|FallbackMailbox.java)");
     private static final Pattern COMMENT_OR_LITERAL =
             Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*|'(?:\\\\.|[^'\\\\])'|\"(?:\\\\.|[^\"\\\\])*+\"");
 

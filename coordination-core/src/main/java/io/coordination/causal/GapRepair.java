@@ -5,6 +5,7 @@ import io.coordination.causal.SyncMessage.Forgotten;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.SyncMessage.Range;
 import io.coordination.causal.SyncMessage.ResendRequest;
+import io.coordination.runtime.internal.ExponentialBackoff;
 import io.coordination.time.Alarm;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,6 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
     private static final long INITIAL_DELAY = 10_000_000;
 
     private static final long MAX_DELAY = 1_000_000_000;
-    private static final int MAX_DOUBLINGS = 7;
     private static final int MAX_MESSAGES = 256;
 
     /** Checks whether a message is missing. {@code hasReceived} indicates that a message has just arrived. */
@@ -60,7 +60,7 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
                     sourceProcesses.get(log.requestAttempts % sourceProcesses.size()),
                     new ResendRequest(log.sender, ranges));
         }
-        log.nextRequestAt = now + Math.min(MAX_DELAY, INITIAL_DELAY << Math.min(++log.requestAttempts, MAX_DOUBLINGS));
+        log.nextRequestAt = now + ExponentialBackoff.nanos(INITIAL_DELAY, ++log.requestAttempts, MAX_DELAY);
     }
 
     private List<ProcessId> findSources(SenderLog log) {

@@ -1,5 +1,6 @@
 package io.coordination.causal;
 
+import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -81,10 +82,7 @@ public record SubscriberOptions(
      * @param failures the number of failed attempts so far; must be at least 1
      */
     public Duration pauseAfter(int failures) {
-        long factor = 1L << Math.min(failures - 1, MAXIMUM_DOUBLINGS);
-        return firstBackoff.compareTo(longestBackoff.dividedBy(factor)) > 0
-                ? longestBackoff
-                : firstBackoff.multipliedBy(factor);
+        return ExponentialBackoff.delay(firstBackoff, Math.min(failures - 1, MAXIMUM_DOUBLINGS), longestBackoff);
     }
 
     private static void requirePositive(Duration value, String name) {

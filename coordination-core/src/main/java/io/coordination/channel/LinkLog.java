@@ -1,10 +1,9 @@
 package io.coordination.channel;
 
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Moment;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -15,22 +14,20 @@ import org.slf4j.event.Level;
 final class LinkLog {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.channel");
-    private static final long WARN_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
+    private static final Duration WARN_INTERVAL = Duration.ofMinutes(10);
 
-    private final Map<Cause, Long> lastWarned = new EnumMap<>(Cause.class);
+    private final WarningLimit warnings = new WarningLimit();
 
     /** @param remote the node id or address of the remote end */
     void logRefusal(Cause cause, String remote, String reason, Moment now) {
-        Long lastWarnedAt = lastWarned.get(cause);
-        if (lastWarnedAt == null || now.nanos() - lastWarnedAt >= WARN_INTERVAL_NANOS) {
-            lastWarned.put(cause, now.nanos());
+        if (warnings.every(WARN_INTERVAL, now.nanos(), cause)) {
             log.warn(
                     "Refused {}: {} (Further refusals with cause {} are counted, and logged at DEBUG"
                             + " for {} minutes.)",
                     remote,
                     reason,
                     cause,
-                    Duration.ofNanos(WARN_INTERVAL_NANOS).toMinutes());
+                    WARN_INTERVAL.toMinutes());
         } else {
             log.debug("Refused {}: {}", remote, reason);
         }

@@ -1,6 +1,7 @@
 package io.coordination.channel;
 
 import io.coordination.ProcessId;
+import io.coordination.runtime.internal.ExponentialBackoff;
 import io.coordination.time.Moment;
 import java.net.URI;
 import java.time.Duration;
@@ -14,8 +15,6 @@ final class Route {
 
     /** Added to the rank if the dialer has the larger node id. */
     static final int REVERSE_DIRECTION_RANK = 100;
-
-    private static final int MAX_DOUBLINGS = 16;
 
     final String node;
     final URI address;
@@ -67,8 +66,8 @@ final class Route {
      * @param seed varies the delay between instances, so that they do not all dial at the same time
      */
     void scheduleRedial(String seed, Duration maxDelay, Moment now) {
-        long backoff = Math.min(
-                maxDelay.toNanos(), LinkLimits.INITIAL_RETRY_DELAY.toNanos() << Math.min(failures, MAX_DOUBLINGS));
+        long backoff = ExponentialBackoff.delay(LinkLimits.INITIAL_RETRY_DELAY, failures, maxDelay)
+                .toNanos();
         failures++;
         dialAt = now.nanos()
                 + backoff / 2

@@ -11,6 +11,7 @@ import io.coordination.causal.internal.PayloadReader;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.RunningListener;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler.Scheduled;
 import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.IncompatibleValueException;
@@ -28,7 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -41,7 +41,7 @@ final class ListenerInvoker<T> {
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
     private static final Pattern TRACE_HEADER = Pattern.compile("(?i)traceparent|tracestate|b3|x-b3-.*");
     private static final int MAX_ERROR_LENGTH = 2_000;
-    private static final long WARNING_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
 
     final Subscriber<T> subscriber;
     final ListenerName name;
@@ -58,7 +58,7 @@ final class ListenerInvoker<T> {
     private final RegisteredTypes registeredTypes;
     private final BiConsumer<String, Throwable> causeRecorder;
     private final Set<RunningBody> runningHandlers = ConcurrentHashMap.newKeySet();
-    private final AtomicLong nextWarningAt = new AtomicLong(Long.MIN_VALUE);
+    private final WarningLimit warning = new WarningLimit();
 
     /**
      * @param topicTypes the payload types of all subscribers of the topic
@@ -139,8 +139,7 @@ final class ListenerInvoker<T> {
         if (wait == null) {
             return null;
         }
-        long warningAt = nextWarningAt.get();
-        if (now >= warningAt && nextWarningAt.compareAndSet(warningAt, now + WARNING_INTERVAL_NANOS)) {
+        if (warning.every(WARNING_INTERVAL, now)) {
             log.warn(
                     "{} is stuck at {} of topic {}, which this version cannot read. {} The message waits for an"
                             + " instance that can read it, and becomes a dead letter after {}.",

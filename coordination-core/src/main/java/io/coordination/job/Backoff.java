@@ -1,5 +1,6 @@
 package io.coordination.job;
 
+import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -28,7 +29,8 @@ final class Backoff {
     void pause(Instant nextTick, ClockReading now) {
         pauseUntil(nextTick, now);
         endsAt = Math.min(
-                endsAt, now.nanos() + Math.min(maxPauseNanos, INITIAL_PAUSE_NANOS << Math.min(pauseCount++, 16)));
+                endsAt,
+                now.nanos() + ExponentialBackoff.nanos(INITIAL_PAUSE_NANOS, Math.min(pauseCount++, 16), maxPauseNanos));
     }
 
     void pauseUntil(Instant nextTick, ClockReading now) {

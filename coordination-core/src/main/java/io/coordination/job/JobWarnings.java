@@ -2,6 +2,7 @@ package io.coordination.job;
 
 import io.coordination.Pause;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -12,9 +13,9 @@ import org.slf4j.Logger;
 final class JobWarnings {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
-    private static final long SKIP_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final Duration SKIP_INTERVAL = Duration.ofMinutes(1);
 
-    private long nextSkipWarningAt = Long.MIN_VALUE;
+    private final WarningLimit warning = new WarningLimit();
     private long unreportedTicks;
     private boolean wasOverdue;
     private boolean wasIgnored;
@@ -24,7 +25,7 @@ final class JobWarnings {
         if (skip.reason().isIntended()) {
             return;
         }
-        if (now.nanos() < nextSkipWarningAt) {
+        if (!warning.every(SKIP_INTERVAL, now.nanos())) {
             unreportedTicks += skip.ticks();
             return;
         }
@@ -35,7 +36,6 @@ final class JobWarnings {
                 first.time(),
                 unreportedTicks == 0 ? "" : ", and " + unreportedTicks + " more since the last warning",
                 explain(skip.reason()));
-        nextSkipWarningAt = now.nanos() + SKIP_INTERVAL_NANOS;
         unreportedTicks = 0;
     }
 

@@ -4,11 +4,10 @@ import io.coordination.journal.internal.Fingerprint;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationInterceptor;
 import io.coordination.operation.WhenDuplicate;
+import io.coordination.runtime.internal.ExponentialBackoff;
 import io.coordination.work.internal.CallerContext;
 import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +62,7 @@ record DuplicateHandler(
      * released the id.
      */
     private OperationInterceptor.@Nullable Result awaitEarlierCall(String earlierStepId) throws InterruptedException {
-        Duration backoff = INITIAL_BACKOFF;
-        while (true) {
+        for (int waits = 0; ; waits++) {
             if (call.context().isCancelled()) {
                 throw new CancellationException(
                         "The operation " + call.id() + " was cancelled while it waited for an earlier call.");
@@ -98,8 +96,7 @@ record DuplicateHandler(
                             "The operation " + call.id() + " was refused: a call with this id is still in progress."
                                     + " Retry later, or set whenDuplicate to JOIN.");
                 }
-                components.context().sleep(backoff);
-                backoff = Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
+                components.context().sleep(ExponentialBackoff.delay(INITIAL_BACKOFF, waits, MAX_BACKOFF));
             }
         }
     }

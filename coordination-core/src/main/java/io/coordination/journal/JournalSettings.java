@@ -1,6 +1,7 @@
 package io.coordination.journal;
 
 import io.coordination.Internal;
+import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 
 /**
@@ -23,7 +24,6 @@ public record JournalSettings(
         Duration maximumRetryBackoff) {
 
     private static final int SIZE_LIMIT = 1 << 20;
-    private static final int MAX_BACKOFF_EXPONENT = 30;
 
     public JournalSettings {
         requireBetween("The lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
@@ -47,7 +47,6 @@ public record JournalSettings(
 
     /** Returns the retry delay after the given number of failed rollbacks. */
     Duration backoff(int tries) {
-        Duration delay = retryBackoff.multipliedBy(1L << Math.min(Math.max(0, tries - 1), MAX_BACKOFF_EXPONENT));
-        return delay.compareTo(maximumRetryBackoff) < 0 ? delay : maximumRetryBackoff;
+        return ExponentialBackoff.delay(retryBackoff, tries - 1, maximumRetryBackoff);
     }
 }

@@ -1,9 +1,8 @@
 package io.coordination.lock;
 
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 
 /**
@@ -14,11 +13,8 @@ final class HoldLimit {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
-    /** Lock names may contain ids, so no warnings are logged beyond this many names. */
-    private static final int MAX_WARNED_NAMES = 100;
-
     private final Duration maxLease;
-    private final Set<String> warnedNames = ConcurrentHashMap.newKeySet();
+    private final WarningLimit warnings = new WarningLimit();
 
     HoldLimit(Duration maxLease) {
         this.maxLease = maxLease;
@@ -31,9 +27,7 @@ final class HoldLimit {
 
     void warnIfExceeded(Grant grant, Duration minimumHold) {
         String name = grant.waiter.requested.name();
-        if (minimumHold.compareTo(maxRenewal(grant)) > 0
-                && warnedNames.size() < MAX_WARNED_NAMES
-                && warnedNames.add(name)) {
+        if (minimumHold.compareTo(maxRenewal(grant)) > 0 && warnings.once(name)) {
             log.warn(
                     "The lock {} has a minimum hold of {}, but the store keeps it for only {} after this instance has stopped or crashed."
                             + " Another instance can then take the lock early. To prevent that, use a database or Redis as coordination.store,"

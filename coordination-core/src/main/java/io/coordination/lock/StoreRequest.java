@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.runtime.internal.ExponentialBackoff;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -87,8 +88,8 @@ final class StoreRequest {
     void onFailed(Throwable cause, Moment now) {
         outstanding = null;
         failure = cause;
-        long backoff = retryIntervalNanos << Math.min(failures++, 10);
-        due = now.nanos() + Math.min(backoff, Math.max(retryIntervalNanos, MAX_BACKOFF_NANOS));
+        long maximum = Math.max(retryIntervalNanos, MAX_BACKOFF_NANOS);
+        due = now.nanos() + ExponentialBackoff.nanos(retryIntervalNanos, Math.min(failures++, 10), maximum);
     }
 
     /**

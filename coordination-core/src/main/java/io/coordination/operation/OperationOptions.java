@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -147,10 +148,8 @@ public record OperationOptions(
 
     /** Returns the delay after the given number of failed attempts. */
     long backoffNanos(int attempts) {
-        int doublings = Math.min(attempts - 1, MAX_DOUBLINGS);
-        long initialNanos = retryBackoff.toNanos();
-        long maxNanos = LONGEST.toNanos();
-        return initialNanos > maxNanos >> doublings ? maxNanos : initialNanos << doublings;
+        return ExponentialBackoff.delay(retryBackoff, Math.min(attempts - 1, MAX_DOUBLINGS), LONGEST)
+                .toNanos();
     }
 
     static void requirePositive(String option, @Nullable Duration value) {

@@ -1,9 +1,9 @@
 package io.coordination.runtime;
 
 import io.coordination.Internal;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Alarm;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 
@@ -22,7 +22,7 @@ public final class Outage {
     private final String storeName;
     private final Logger log;
     private final AtomicLong warnAt = new AtomicLong(Alarm.NEVER);
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
 
     /**
      * Creates an instance for work that uses the database.
@@ -41,7 +41,7 @@ public final class Outage {
     }
 
     public void onFailure(Throwable failure, long now) {
-        if (warnAt.accumulateAndGet(now + WARNING_DELAY_NANOS, Math::min) <= now && !hasWarned.getAndSet(true)) {
+        if (warnAt.accumulateAndGet(now + WARNING_DELAY_NANOS, Math::min) <= now && warning.once()) {
             log.warn("{} is waiting for the {} and will retry: {}", workDescription, storeName, failure.toString());
         }
         log.debug("{} failed to use the {}", workDescription, storeName, failure);
@@ -49,7 +49,7 @@ public final class Outage {
 
     public void onSuccess() {
         warnAt.set(Alarm.NEVER);
-        if (hasWarned.getAndSet(false)) {
+        if (warning.reset()) {
             log.info("{} has recovered.", workDescription);
         }
     }

@@ -2,13 +2,13 @@ package io.coordination.state;
 
 import io.coordination.Internal;
 import io.coordination.lock.Lease;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.state.internal.StateTimeout;
 import io.coordination.state.internal.StateTimers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedStates {
 
-    private static final int MAX_REPORTED_DEFINITIONS = 100;
     private static final int MAX_START_ATTEMPTS = 3;
 
     private final StateManagers managers;
@@ -39,7 +38,7 @@ public final class SharedStates {
     private final ReentrantLock registrationLock = new ReentrantLock();
 
     /** The definitions of other instances that have already been reported. */
-    private final Set<String> reportedDefinitions = ConcurrentHashMap.newKeySet();
+    private final WarningLimit warnings = new WarningLimit();
 
     public SharedStates(StateManagers managers, SharedStateStore store) {
         this(managers, store, (name, definition, handler) -> {
@@ -130,7 +129,7 @@ public final class SharedStates {
         }
         registerTimeouts(definition);
         return new SharedState<>(
-                this::shouldReport, store, definition, definition.name(), key, lease, timeoutsOf(definition));
+                warnings::once, store, definition, definition.name(), key, lease, timeoutsOf(definition));
     }
 
     private <S, E> StateMachine<S, E> load(StateDefinition<S, E> definition, SharedState<S, E> shared) {
@@ -192,10 +191,5 @@ public final class SharedStates {
                             + " changes the state, declare a transition with a guard instead.");
         }
         timeouts.onStayed(timeout, shared.stored());
-    }
-
-    /** Whether the use of this definition by another instance has not been reported yet. */
-    private boolean shouldReport(String definition) {
-        return reportedDefinitions.size() < MAX_REPORTED_DEFINITIONS && reportedDefinitions.add(definition);
     }
 }

@@ -29,6 +29,7 @@ import io.coordination.journal.Progress;
 import io.coordination.journal.StoredStep;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.Collection;
@@ -37,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,7 +69,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     /** An escaped character takes up to three times its size in UTF-8. */
     private static final int ESCAPE_FACTOR = 3;
 
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
     private final OwnConnections connections;
     private final CallersTransaction transaction;
 
@@ -220,7 +220,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     private boolean isReachedBy(Session caller) {
         boolean isReached = tables.location.isReachedBy(caller);
-        if (!isReached && hasWarned.compareAndSet(false, true)) {
+        if (!isReached && warning.once()) {
             log.warn(
                     "A durable operation records its success after its transaction instead of with it, so a crash in"
                             + " between undoes the committed work. The reason is that {}",

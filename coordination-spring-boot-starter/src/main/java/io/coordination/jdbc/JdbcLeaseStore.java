@@ -9,6 +9,8 @@ import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.lock.FailureIsolation;
 import io.coordination.jdbc.internal.lock.LeaseProtocol;
+import io.coordination.jdbc.internal.lock.LeaseRow;
+import io.coordination.jdbc.internal.lock.LockDialect;
 import io.coordination.jdbc.internal.lock.LockRows;
 import io.coordination.jdbc.internal.lock.PermitSearch;
 import io.coordination.jdbc.internal.lock.WakeUp;
@@ -17,7 +19,6 @@ import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.RowSweep;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.schema.TableStatus;
-import io.coordination.jdbc.internal.lock.LeaseRow;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.BlockingLeaseStore;
 import io.coordination.lock.LeaseBatches;
@@ -188,8 +189,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         if (isDurable) {
             return null;
         }
-        Optional<String> warning =
-                database.call(jdbc -> Optional.ofNullable(jdbc.dialect().durabilityWarning(jdbc)));
+        Optional<String> warning = database.call(
+                jdbc -> Optional.ofNullable(LockDialect.of(jdbc.dialect()).durabilityWarning(jdbc)));
         isDurable = warning.isEmpty();
         return warning.orElse(null);
     }

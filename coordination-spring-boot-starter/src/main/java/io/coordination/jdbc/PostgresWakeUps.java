@@ -12,6 +12,7 @@ import io.coordination.jdbc.internal.notification.PostgresMailbox;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -198,7 +199,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         }
 
         private void run() {
-            boolean hasWarned = false;
+            WarningLimit warning = new WarningLimit();
             while (!isStopped) {
                 try (Connection connection = listenerDatabase.openConnection();
                         Statement statement = connection.createStatement()) {
@@ -220,17 +221,16 @@ public final class PostgresWakeUps implements AutoCloseable {
                         status.markUnavailable(
                                 "a test notification was lost, as happens behind PgBouncer in transaction mode");
                     }
-                    hasWarned = false;
+                    warning.reset();
                     probed.complete(true);
                     receive(connection);
                     statement.execute("unlisten *");
                 } catch (SQLException e) {
-                    if (!hasWarned && !isStopped) {
+                    if (!isStopped && warning.once()) {
                         log.warn(
                                 "Database notifications are currently unavailable."
                                         + " Waiters poll for their locks: {}",
                                 e.toString());
-                        hasWarned = true;
                     }
                     if (!isStopped) {
                         wakeUps.setReceiving(false);

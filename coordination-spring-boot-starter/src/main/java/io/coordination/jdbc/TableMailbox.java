@@ -4,11 +4,12 @@ import io.coordination.Internal;
 import io.coordination.discovery.Mailbox;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
+import io.coordination.runtime.internal.WarningLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +46,7 @@ public final class TableMailbox implements Mailbox {
     private final TableSet tables;
     private final String warningPrefix;
     private volatile Consumer<String> receiver = text -> {};
-    private volatile boolean hasWarned;
+    private final WarningLimit warning = new WarningLimit();
     private long sentCount;
     private long nextCleanupAt = System.nanoTime();
     private String afterSender = "";
@@ -149,8 +150,7 @@ public final class TableMailbox implements Mailbox {
             });
         } catch (DataAccessException failure) {
             RuntimeException translated = tables.translateFailure(failure, "");
-            if (translated != failure && !hasWarned) {
-                hasWarned = true;
+            if (translated != failure && warning.once()) {
                 log.warn(
                         "{}Messages reach only instances with a direct link. {}",
                         warningPrefix,

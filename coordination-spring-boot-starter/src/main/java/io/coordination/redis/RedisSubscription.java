@@ -3,6 +3,7 @@ package io.coordination.redis;
 import io.coordination.discovery.Mailbox;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.WarningLimit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -74,7 +75,7 @@ final class RedisSubscription {
     }
 
     private void listen() {
-        boolean hasWarned = false;
+        WarningLimit warning = new WarningLimit();
         while (stopped.getCount() > 0) {
             activeSubscription = null;
             try {
@@ -84,7 +85,7 @@ final class RedisSubscription {
                     activeSubscription = opened;
                     statusListener.accept(true);
                     firstAttempt.complete(null);
-                    hasWarned = false;
+                    warning.reset();
                     while (!awaitStop() && origin.equals(connections.origin())) {
                         opened.ping();
                     }
@@ -96,9 +97,8 @@ final class RedisSubscription {
                     log.debug("Replacing the connection that is subscribed to {}", channel, e);
                     continue;
                 }
-                if (!hasWarned && stopped.getCount() > 0) {
+                if (stopped.getCount() > 0 && warning.once()) {
                     failureListener.accept(e.toString());
-                    hasWarned = true;
                 }
                 if (awaitStop()) {
                     return;

@@ -14,6 +14,7 @@ import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.message.JdbcTopicLog;
 import io.coordination.jdbc.internal.message.OutboxWriter;
+import io.coordination.jdbc.internal.transaction.LastStatements;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.work.internal.Headers;
@@ -279,7 +280,7 @@ class PublisherTransactionTests {
             publish("written with the commit");
             // Runs after the timestamps have been updated, and keeps them from being sent with the commit
             ThreadTransaction open = Objects.requireNonNull(ThreadTransaction.open());
-            open.commitWith(together::arriveAndAwaitAdvance);
+            open.commitWith(new LastStatements(List::of, none -> null, commit -> together.arriveAndAwaitAdvance()));
         });
 
         try {

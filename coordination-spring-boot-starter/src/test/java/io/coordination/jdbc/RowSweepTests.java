@@ -3,9 +3,9 @@ package io.coordination.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.schema.RowSweep;
 import io.coordination.jdbc.internal.schema.TableFormat;
-import io.coordination.jdbc.internal.dialect.Sql;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

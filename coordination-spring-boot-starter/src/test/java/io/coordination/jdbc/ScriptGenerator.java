@@ -102,9 +102,7 @@ public record ScriptGenerator(List<TableChange> changes) {
 
     private static String guardedOnH2(TableChange change, String count, String statement) {
         String ifMissing = "execute immediate casewhen((%s) = 0, %s, 'set @unchanged = 1');\n";
-        if (!(change instanceof TableChange.AddColumn)) {
-            return ifMissing.formatted(count, quote(statement));
-        }
+
         String guard = "alter table %1$s add constraint if not exists %1$s_is_being_changed check (false) nocheck"
                 .formatted(change.table());
         String awaitEarlierStatements =

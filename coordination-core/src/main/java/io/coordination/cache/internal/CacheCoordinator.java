@@ -1,11 +1,11 @@
 package io.coordination.cache.internal;
 
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +32,7 @@ public final class CacheCoordinator {
     private final Removals removals;
     private final BackgroundEvictions background;
     private final IncomingEvictions incoming;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
     private volatile boolean hasStarted;
 
     /**
@@ -108,7 +108,7 @@ public final class CacheCoordinator {
 
     /** Announces the evictions, and applies them to the local caches. The caller must finish the update. */
     public PendingUpdate begin(CacheChanges changes) {
-        if (!hasStarted && !changes.values.isEmpty() && !hasWarned.getAndSet(true)) {
+        if (!hasStarted && !changes.values.isEmpty() && warning.once()) {
             log.warn(
                     "A value is not cached, because this instance cannot receive evictions before it has started. Fill caches in an ApplicationRunner or on ApplicationReadyEvent. This is logged once.");
         }

@@ -9,6 +9,7 @@ import io.coordination.channel.MalformedMessageException;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Stepper;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -56,7 +57,7 @@ final class EvictionExchange {
     private final Map<Long, CompletableFuture<Boolean>> confirmations = new HashMap<>();
     private final Map<ProcessId, Reply> replies = new LinkedHashMap<>();
     private CompletableFuture<Boolean> joined = new CompletableFuture<>();
-    private boolean hasWarnedAfterStop;
+    private final WarningLimit warning = new WarningLimit();
 
     EvictionExchange(
             long settings, IncomingEvictions incoming, TimeSource time, Scheduler scheduler, Executor workers) {
@@ -98,8 +99,7 @@ final class EvictionExchange {
     void publish(Evictions evictions) {
         stepper.act(now -> {
             protocol.publish(evictions);
-            if (protocol.hasLeftOthers() && !hasWarnedAfterStop) {
-                hasWarnedAfterStop = true;
+            if (protocol.hasLeftOthers() && warning.once()) {
                 stepper.afterwards(
                         () -> log.warn(
                                 "A cache was changed after the application context had stopped, so the other instances keep their entries. If data has changed, change it earlier, such as on ContextClosedEvent."));

@@ -3,15 +3,16 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.internal.lifecycle.ApplicationEvents;
+import io.coordination.spring.internal.lifecycle.LazyStarterBeans;
+import io.coordination.spring.internal.lifecycle.ShutdownAwaiter;
+import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.link.LinkUsers;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
-import io.coordination.spring.internal.lifecycle.ApplicationEvents;
-import io.coordination.spring.internal.lifecycle.ShutdownAwaiter;
-import io.coordination.spring.internal.lifecycle.StartGate;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
-import io.coordination.spring.internal.lifecycle.LazyStarterBeans;
-import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.transaction.TransactionManagers;
 import io.coordination.time.TimeSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -29,7 +30,7 @@ import org.springframework.core.env.Environment;
 /** Beans shared by several auto-configurations. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(CoordinationProperties.class)
-@Import(WorkConfiguration.class)
+@Import({WorkConfiguration.class, TransactionManagers.class})
 final class CommonConfiguration {
 
     @Bean

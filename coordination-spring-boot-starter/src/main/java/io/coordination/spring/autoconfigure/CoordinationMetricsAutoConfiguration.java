@@ -1,8 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
+import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.metrics.BacklogMeters;
 import io.coordination.spring.metrics.ElectionMeters;
 import io.coordination.spring.metrics.LockMeters;

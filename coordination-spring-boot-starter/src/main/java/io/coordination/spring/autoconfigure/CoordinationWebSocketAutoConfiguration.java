@@ -1,9 +1,9 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
-import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.internal.lifecycle.Phases;
+import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.websocket.BrokerShutdown;
 import io.coordination.spring.websocket.SpanningBroker;

@@ -7,23 +7,21 @@ import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.fence.TokenRaiser;
 import io.coordination.jdbc.internal.schema.Feature;
-import io.coordination.spring.internal.link.LocalInstance;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
-import io.coordination.spring.internal.store.DataSources;
-import io.coordination.spring.internal.store.SingleDataSourceCondition;
-import io.coordination.spring.internal.store.TableInitializerBean;
-import io.coordination.spring.internal.fence.FencedManagers;
 import io.coordination.spring.internal.fence.JdbcMethodFencing;
 import io.coordination.spring.internal.fence.RequestLeases;
 import io.coordination.spring.internal.fence.TransactionFences;
+import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.internal.lifecycle.Phases;
+import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.lock.ThreadBoundTransaction;
+import io.coordination.spring.internal.store.DataSources;
+import io.coordination.spring.internal.store.SingleDataSourceCondition;
+import io.coordination.spring.internal.store.TableInitializerBean;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -38,7 +36,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.context.annotation.Role;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.function.SingletonSupplier;
@@ -127,12 +124,6 @@ public final class JdbcFencingAutoConfiguration {
     @Bean
     JdbcMethodFencing coordinationMethodFencing(TransactionFences fences, ListableBeanFactory beans) {
         return new JdbcMethodFencing(fences, beans);
-    }
-
-    @Bean
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static FencedManagers coordinationFencedTransactionManagers() {
-        return new FencedManagers();
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -6,19 +6,19 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
-import io.coordination.spring.internal.fence.MethodFencing;
-import io.coordination.spring.internal.fence.UnavailableFencing;
-import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.internal.advice.AnnotatedMethodAdvisor;
 import io.coordination.spring.internal.advice.AnnotatedMethods;
 import io.coordination.spring.internal.advice.AnnotationValidator;
 import io.coordination.spring.internal.advice.ValidationOrderPostProcessor;
-import io.coordination.spring.internal.message.ListenerMethods;
-import io.coordination.spring.internal.operation.DurableMethods;
+import io.coordination.spring.internal.fence.MethodFencing;
+import io.coordination.spring.internal.fence.UnavailableFencing;
 import io.coordination.spring.internal.lock.R2dbcCommitCheck;
-import io.coordination.spring.internal.transaction.CommitCheck;
 import io.coordination.spring.internal.lock.RunningTransaction;
 import io.coordination.spring.internal.lock.ThreadBoundTransaction;
+import io.coordination.spring.internal.message.ListenerMethods;
+import io.coordination.spring.internal.operation.DurableMethods;
+import io.coordination.spring.internal.transaction.TransactionManagers;
+import io.coordination.spring.job.ScheduledCalls;
 import io.r2dbc.spi.ConnectionFactory;
 import jakarta.validation.executable.ExecutableValidator;
 import org.springframework.aop.config.AopConfigUtils;
@@ -34,7 +34,7 @@ import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
-import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 
@@ -47,7 +47,7 @@ import reactor.core.publisher.Mono;
  */
 @Internal
 @Configuration(proxyBeanMethods = false)
-@Import(AnnotatedMethodsConfiguration.AutoProxyRegistrar.class)
+@Import({AnnotatedMethodsConfiguration.AutoProxyRegistrar.class, TransactionManagers.class})
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 public final class AnnotatedMethodsConfiguration {
 
@@ -75,16 +75,17 @@ public final class AnnotatedMethodsConfiguration {
             ConfigurableListableBeanFactory beans,
             ConfiguredLocks configuredLocks,
             ScheduledCalls scheduledCalls,
-            ObjectProvider<RunningTransaction> transaction,
             ObjectProvider<DurableOperations> journal,
             ObjectProvider<DistributedLockManager> locks,
             ObjectProvider<AtomicOperationExecutor> operations,
             ObjectProvider<InstanceCoordinator> coordinators,
             ObjectProvider<MethodFencing> fencing) {
+        boolean hasTransactions = ClassUtils.isPresent(
+                "org.springframework.transaction.TransactionExecution", beans.getBeanClassLoader());
         return new AnnotatedMethods(
                 beans,
                 configuredLocks,
-                transaction.getIfAvailable(() -> RunningTransaction.NONE),
+                hasTransactions ? new ThreadBoundTransaction() : RunningTransaction.NONE,
                 new DurableMethods(journal::getIfUnique),
                 scheduledCalls,
                 SingletonSupplier.of(locks::getObject),
@@ -118,24 +119,6 @@ public final class AnnotatedMethodsConfiguration {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static ValidationOrderPostProcessor coordinationValidationFirst() {
             return new ValidationOrderPostProcessor();
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(ConfigurableTransactionManager.class)
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static class Transactions {
-
-        @Bean
-        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static RunningTransaction coordinationRunningTransaction() {
-            return new ThreadBoundTransaction();
-        }
-
-        @Bean
-        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static CommitCheck coordinationCommitCheck() {
-            return new CommitCheck();
         }
     }
 

@@ -7,8 +7,9 @@ import io.coordination.durable.ListenerBacklog;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
-import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.spring.internal.context.LimitedNames;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import io.micrometer.core.instrument.Meter;
@@ -170,7 +171,7 @@ public final class BacklogMeters implements SmartLifecycle {
         private final DurableListeners listeners;
         private final MeterRegistry registry;
         private final SerialTask task = new SerialTask("The query of backlogs", this::poll, executor, time, scheduler);
-        private boolean hasWarned;
+        private final WarningLimit warning = new WarningLimit();
 
         Poller(DurableListeners listeners, MeterRegistry registry) {
             this.listeners = listeners;
@@ -182,15 +183,14 @@ public final class BacklogMeters implements SmartLifecycle {
             long startNanos = time.nanos();
             try {
                 update(listeners.backlogs(), registry);
-                hasWarned = false;
+                warning.reset();
             } catch (RuntimeException failure) {
-                if (!hasWarned && poller == this) {
+                if (poller == this && warning.once()) {
                     log.warn(
                             "The meters of durable listeners will not be updated until the database is"
                                     + " available again: {}",
                             failure.toString());
                 }
-                hasWarned = true;
             }
             // Every instance polls, so back off after a slow query to leave the database time for other work
             long endNanos = time.nanos();

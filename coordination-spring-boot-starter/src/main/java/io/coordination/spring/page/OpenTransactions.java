@@ -1,14 +1,15 @@
 package io.coordination.spring.page;
 
 import io.coordination.Internal;
+import io.coordination.jdbc.internal.transaction.AfterEnd;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -21,7 +22,7 @@ public final class OpenTransactions implements BeanPostProcessor {
     private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
             "org.springframework.transaction.TransactionExecution", OpenTransactions.class.getClassLoader());
 
-    private final Map<Thread, Object> transactionsByThread = new ConcurrentHashMap<>();
+    private final Map<Thread, String> transactionsByThread = new ConcurrentHashMap<>();
 
     /** Creates a post-processor that listens to all transaction managers created after it. */
     public OpenTransactions() {}
@@ -36,38 +37,24 @@ public final class OpenTransactions implements BeanPostProcessor {
 
     @Nullable
     String transactionNameOf(Thread thread) {
-        Object transaction = transactionsByThread.get(thread);
-        return transaction == null ? null : Listener.name(transaction);
+        return transactionsByThread.get(thread);
     }
 
     /** A separate class, because Spring's transaction support is an optional dependency. */
-    private record Listener(Map<Thread, Object> open) implements TransactionExecutionListener {
-        static void addTo(Object bean, Map<Thread, Object> transactionsByThread) {
+    private record Listener(Map<Thread, String> open) implements TransactionTracker.Participant {
+        static void addTo(Object bean, Map<Thread, String> transactionsByThread) {
             if (bean instanceof PlatformTransactionManager && bean instanceof ConfigurableTransactionManager manager) {
-                manager.addListener(new Listener(transactionsByThread));
-            }
-        }
-
-        static String name(Object transaction) {
-            String name = ((TransactionExecution) transaction).getTransactionName();
-            return name.isEmpty() ? "without a name" : name;
-        }
-
-        @Override
-        public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-            if (failure == null) {
-                open.putIfAbsent(Thread.currentThread(), transaction);
+                TransactionTracker.attachTo(manager).add(new Listener(transactionsByThread));
             }
         }
 
         @Override
-        public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
-            open.remove(Thread.currentThread(), transaction);
-        }
-
-        @Override
-        public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-            open.remove(Thread.currentThread(), transaction);
+        public void afterBegin(ThreadTransaction transaction) {
+            Thread thread = Thread.currentThread();
+            if (open.putIfAbsent(thread, transaction.name().isEmpty() ? "without a name" : transaction.name())
+                    == null) {
+                transaction.register(new AfterEnd(() -> open.remove(thread)));
+            }
         }
     }
 }

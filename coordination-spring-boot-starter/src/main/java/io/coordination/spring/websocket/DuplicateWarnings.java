@@ -3,11 +3,10 @@ package io.coordination.spring.websocket;
 import io.coordination.ProcessId;
 import io.coordination.runtime.RunningListener;
 import io.coordination.runtime.SanitizingLogger;
-import java.util.HashSet;
+import io.coordination.runtime.internal.WarningLimit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.messaging.Message;
@@ -36,7 +35,7 @@ final class DuplicateWarnings {
     /** The first sender of each recent frame, or empty if it was this instance. */
     private final Map<Cause, Optional<ProcessId>> senders = new LinkedHashMap<>();
 
-    private final Set<String> warnedListeners = new HashSet<>();
+    private final WarningLimit warnings = new WarningLimit();
 
     /**
      * Adds headers that identify the listener and its message, if the calling thread is running a listener. Browsers do
@@ -72,13 +71,13 @@ final class DuplicateWarnings {
     }
 
     private synchronized boolean isFirstDuplicate(Cause cause, Optional<ProcessId> sender) {
-        if (warnedListeners.contains(cause.listener) || warnedListeners.size() >= MAX_ENTRIES) {
+        if (!warnings.isUnused(cause.listener)) {
             return false;
         }
         Optional<ProcessId> firstSender = senders.computeIfAbsent(cause, key -> sender);
         if (senders.size() > MAX_ENTRIES) {
             senders.remove(senders.keySet().iterator().next());
         }
-        return !firstSender.equals(sender) && warnedListeners.add(cause.listener);
+        return !firstSender.equals(sender) && warnings.once(cause.listener);
     }
 }

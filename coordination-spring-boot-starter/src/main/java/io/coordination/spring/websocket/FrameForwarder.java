@@ -9,12 +9,12 @@ import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
@@ -40,7 +40,7 @@ final class FrameForwarder {
     private final Channel channel;
     private final MessageHandler broker;
     private final SerialQueue queue = new SerialQueue("coordination-browsers");
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
 
     /** Prevents the parts of different frames from being interleaved. */
     private final ReentrantLock multipartLock = new ReentrantLock();
@@ -130,7 +130,7 @@ final class FrameForwarder {
 
     private void drop(String reason) {
         dropped.increment();
-        if (!hasWarned.getAndSet(true)) {
+        if (warning.once()) {
             log.warn(
                     "Dropped a WebSocket frame sent between instances: {} Further drops are only counted, in the"
                             + " meter coordination.websocket.frames.",

@@ -9,8 +9,6 @@ import io.coordination.jdbc.StoreSource;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
-import io.coordination.jdbc.internal.schema.TableChange.AddColumn;
-import io.coordination.jdbc.internal.schema.TableChange.AddIndex;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.jdbc.internal.schema.TableSet;
 import java.sql.Connection;
@@ -40,9 +38,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 class TableUpgradeTests {
 
     private static final List<TableChange> CHANGES = List.of(
-            new AddColumn("9.9", "coordination_job", "of_another_script", "bigint"),
-            new AddColumn("9.9", "coordination_fence", "note", "varchar(8) default 'none' not null"),
-            new AddIndex("9.9", "coordination_fence", "by_note", "note, id"));
+            new TableChange("9.9", "coordination_job", "of_another_script", "bigint"),
+            new TableChange("9.9", "coordination_fence", "note", "varchar(8) default 'none' not null"));
 
     private static final String FAILED = "could not be updated";
 

@@ -1,24 +1,19 @@
 package io.coordination.jdbc.internal.connection;
 
-import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.dialect.Sql;
-import io.coordination.jdbc.internal.transaction.LastStatement;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.transaction.LastStatements;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -109,16 +104,6 @@ public final class CallersTransaction {
         return find() != null;
     }
 
-    /** Makes the commit fail if the transaction has lost the lock of the row, and a larger number is stored there. */
-    public void watchRowLock(HighWaterMarkUpdate update, Supplier<RuntimeException> failure) {
-        require().watchRowLock(update.id(), () -> {
-            if (runInside(jdbc -> jdbc.dialect().lockHighWaterMark(jdbc, update)).stream()
-                    .anyMatch(stored -> stored > (Long) update.number())) {
-                throw failure.get();
-            }
-        });
-    }
-
     /**
      * Notifies the callback, after this transaction has completed, of whether it was committed. Without a transaction,
      * the callback runs immediately.
@@ -134,118 +119,48 @@ public final class CallersTransaction {
     }
 
     /**
-     * Schedules a statement to be sent together with the commit. If it fails, the server skips the commit. Returns
-     * false if the caller must run the statement itself.
+     * Schedules statements for the round trip of the commit, as {@link LastStatements} describes. Returns false if the
+     * caller must run them itself.
+     */
+    public static boolean sendWithCommit(
+            ThreadTransaction transaction, Session jdbc, List<Sql> statements, Consumer<Runnable> wrapper) {
+        Function<List<Sql>, Sql> join = jdbc.dialect().joinWithCommit(jdbc);
+        return join != null && transaction.commitWith(new LastStatements(() -> statements, join, wrapper));
+    }
+
+    /**
+     * Like {@link #sendWithCommit}, for an update or delete that must change this number of rows.
      *
-     * @param wrapper runs the statement and the commit, or throws
+     * @param onFailure gets the SQL state of a division by zero if the number differs. If it returns, the commit follows
      */
-    public boolean sendWithCommit(Sql statement, Consumer<Runnable> wrapper) {
-        return runInside(jdbc -> jdbc.dialect().canPipeline(jdbc))
-                && require()
-                        .commitWith(() -> wrapper.accept(() -> runInside(
-                                jdbc -> execute(jdbc, new Sql("").add(statement).add("; commit")))));
+    public static boolean changeWithCommit(
+            ThreadTransaction transaction, Session jdbc, Sql change, int rows, Consumer<RuntimeException> onFailure) {
+        Sql checked = jdbc.dialect().failUnlessChanged(change, rows);
+        return checked != null
+                && sendWithCommit(transaction, jdbc, jdbc.dialect().usingIndexes(checked), commit -> {
+                    try {
+                        Database.callOnCallers(jdbc.connection(), last -> {
+                            commit.run();
+                            return last;
+                        });
+                    } catch (RuntimeException failure) {
+                        onFailure.accept(failure);
+                    }
+                });
     }
 
-    /**
-     * Runs the last statements of the transaction, if possible in one round trip with its commit. Must be called from
-     * an action {@linkplain ThreadTransaction#beforeCommit before the commit}.
-     *
-     * @param joinWithCommit see {@link Dialect#joinWithCommit}
-     * @param wrapper runs the statements, and may replace their failure
-     */
-    public void runLast(
-            Supplier<List<Sql>> statements,
-            @Nullable Function<List<Sql>, Sql> joinWithCommit,
-            Consumer<Runnable> wrapper) {
-        if (joinWithCommit == null
-                || !require().commitWith(() -> wrapper.accept(() -> commitWith(statements.get(), joinWithCommit)))) {
-            List<Sql> remaining = statements.get();
-            wrapper.accept(() -> runInside(jdbc -> {
-                Statements pipeline = new Statements(jdbc);
-                remaining.forEach(pipeline::execute);
-                return pipeline.flush();
-            }));
-        }
-    }
-
-    /** Sets no network timeout, because the application's own commit has none either. */
-    private void commitWith(List<Sql> statements, Function<List<Sql>, Sql> joinWithCommit) {
-        if (!statements.isEmpty()) {
-            execute(new JdbcTemplate(dataSource, true), joinWithCommit.apply(statements));
-        }
-    }
-
-    private static boolean execute(JdbcTemplate jdbc, Sql statements) {
-        return Boolean.TRUE.equals(jdbc.execute(statements.text(), (PreparedStatement pipelined) -> {
-            new ArgumentPreparedStatementSetter(statements.values()).setValues(pipelined);
-            return pipelined.execute();
-        }));
-    }
-
-    /**
-     * Like {@link #sendWithCommit}, for an update or delete that must change the given number of rows. Otherwise the
-     * transaction is rolled back with the given exception.
-     */
-    public boolean requireWithCommit(Sql change, int rows, Supplier<RuntimeException> failure) {
-        Sql checked = runInside(jdbc -> Optional.ofNullable(jdbc.dialect().failUnlessChanged(change, rows)))
-                .orElse(null);
-        return checked != null && sendWithCommit(checked, commit -> runExplained(commit, failure));
-    }
-
-    /**
-     * Schedules a change for the round trip of the commit. Unless it changes this number of rows, that round trip
-     * fails with the SQL state of a division by zero.
-     */
-    public static void changeLast(ThreadTransaction transaction, Session jdbc, LastStatement change, int rows) {
-        Runnable runAlone = change.runAlone();
-        Dialect dialect = jdbc.dialect();
-        Sql checked = dialect.failUnlessChanged(change.sql(), rows);
-        Function<List<Sql>, Sql> joinWithCommit = dialect.joinWithCommit(jdbc);
-        if (checked == null || joinWithCommit == null) {
-            runAlone.run();
-            return;
-        }
-        Runnable commit = () -> {
-            try {
-                Database.callOnCallers(
-                        jdbc.connection(), last -> execute(last, joinWithCommit.apply(dialect.usingIndexes(checked))));
-            } catch (RuntimeException failure) {
-                change.onFailure().accept(failure);
-                runAlone.run();
-            }
+    /** Returns a handler for {@link #changeWithCommit} that throws the given exception if a row is missing. */
+    public static Consumer<RuntimeException> failWith(Supplier<RuntimeException> missingRow) {
+        return failure -> {
+            throw SqlErrors.isDivisionByZero(failure) ? missingRow.get() : failure;
         };
-        if (!transaction.commitWithCheck(new LastStatement(checked, change.onFailure(), runAlone))
-                && !transaction.commitWith(commit)) {
-            runAlone.run();
-        }
     }
 
-    /**
-     * Deletes one row, if possible in one round trip with the commit. If the row is missing, this call or the commit
-     * throws the given exception.
-     */
+    /** Deletes one row. If it is missing, this call or the commit throws the given exception. */
     public void deleteRowLast(Session jdbc, Sql delete, Supplier<RuntimeException> failure) {
-        Dialect dialect = jdbc.dialect();
-        Runnable deleteAlone = () -> {
-            if (runInside(last -> dialect.updateInCallersTransaction(last, delete)) != 1) {
-                throw failure.get();
-            }
-        };
-        Consumer<RuntimeException> onFailure = refusal -> {
-            throw explain(refusal, failure);
-        };
-        changeLast(require(), jdbc, new LastStatement(delete, onFailure, deleteAlone), 1);
-    }
-
-    private static void runExplained(Runnable commit, Supplier<RuntimeException> failure) {
-        try {
-            commit.run();
-        } catch (RuntimeException refusal) {
-            throw explain(refusal, failure);
+        if (!changeWithCommit(require(), jdbc, delete, 1, failWith(failure))
+                && jdbc.dialect().updateInCallersTransaction(jdbc, delete) != 1) {
+            throw failure.get();
         }
-    }
-
-    private static RuntimeException explain(RuntimeException refusal, Supplier<RuntimeException> failure) {
-        return SqlErrors.isDivisionByZero(refusal) ? failure.get() : refusal;
     }
 }

@@ -2,6 +2,7 @@ package io.coordination.jdbc.internal.connection;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -12,7 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -76,7 +76,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
     private final Consumer<String> onFallback;
     private final WithoutTenant worker = new WithoutTenant();
     private final ReentrantLock checkLock = new ReentrantLock();
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
 
     /** The connections that {@link #open} has returned. */
     private final Set<Connection> keptConnections =
@@ -345,7 +345,7 @@ public final class OwnConnections implements Connections, AutoCloseable {
     }
 
     private void warnOnce(String reason) {
-        if (hasWarned.compareAndSet(false, true)) {
+        if (warning.once()) {
             onFallback.accept(reason);
         }
     }

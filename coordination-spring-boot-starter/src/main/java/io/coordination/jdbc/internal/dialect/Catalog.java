@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.util.StringUtils;
 
-/** Queries for the columns and indexes of a table. All names must be plain identifiers, as they are embedded in SQL. */
+/** Queries for the columns of a table. All names must be plain identifiers, as they are embedded in SQL. */
 public enum Catalog {
     POSTGRESQL,
     /** Also MariaDB, because each of the two drivers is used with both servers. */
@@ -39,30 +39,19 @@ public enum Catalog {
             case POSTGRESQL ->
                 "select count(*) from pg_attribute where attrelid = '%s'::regclass and attname = '%s'"
                         .formatted(table, column);
-            case MYSQL, H2 -> countInInformationSchema("COLUMNS", table, "COLUMN_NAME", column);
-        };
-    }
-
-    public String countIndexes(String table, String index) {
-        return switch (this) {
-            case POSTGRESQL ->
-                ("select count(*) from pg_index join pg_class on pg_class.oid = indexrelid"
-                                + " where indrelid = '%s'::regclass and relname = lower('%s')")
-                        .formatted(table, index);
-            case MYSQL -> countInInformationSchema("STATISTICS", table, "INDEX_NAME", index);
-            case H2 -> countInInformationSchema("INDEXES", table, "INDEX_NAME", index);
+            case MYSQL, H2 -> countInInformationSchema(table, column);
         };
     }
 
     /** H2 stores names in the case that its URL selects. MySQL compares them as it does in statements. */
-    private String countInInformationSchema(String view, String table, String nameColumn, String name) {
+    private String countInInformationSchema(String table, String column) {
         int dot = table.indexOf('.');
         String schema = dot < 0 ? "schema()" : "'" + table.substring(0, dot) + "'";
         String equality = this == H2 ? "upper(%s) = upper(%s)" : "%s = %s";
-        return "select count(*) from INFORMATION_SCHEMA." + view
+        return "select count(*) from INFORMATION_SCHEMA.COLUMNS"
                 + " where " + equality.formatted("TABLE_SCHEMA", schema)
                 + " and " + equality.formatted("TABLE_NAME", "'" + StringUtils.unqualify(table) + "'")
-                + " and " + equality.formatted(nameColumn, "'" + name + "'");
+                + " and " + equality.formatted("COLUMN_NAME", "'" + column + "'");
     }
 
     /** Returns SQL for the schema that the connection has selected, in the collation of the starter's columns. */

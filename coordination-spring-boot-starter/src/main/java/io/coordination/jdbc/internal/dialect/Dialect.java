@@ -1,11 +1,5 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.lock.Claim;
-import io.coordination.jdbc.internal.lock.FoundPermit;
-import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.lock.LeaseRow;
-import io.coordination.jdbc.internal.lock.PermitClaim;
-import io.coordination.jdbc.internal.lock.TakeRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -24,7 +18,7 @@ import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
 
-/** Encapsulates the differences between databases. The default methods use standard SQL. */
+/** The general differences between databases. A feature keeps its own statements in its package. The default methods use standard SQL. */
 public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, GenericDialect {
 
     /** Whether a write must be flushed to disk before the database acknowledges it. */
@@ -127,7 +121,7 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
     default void inspectDedicatedConnection(Connection connection) {}
 
     /** Returns a statement that sets a short row lock timeout on a dedicated connection, or null if {@link #update} and
-     * {@link #take} set it themselves.
+     * the grants set it themselves.
      */
     default @Nullable String shortLockTimeout() {
         return null;
@@ -141,34 +135,10 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         statement.execute(sql);
     }
 
-    // ---- locks
+    // ---- rows by id
 
     /** Throws {@link IllegalStateException} if this database or its settings do not support locks. */
     default void requireLockSupport(JdbcOperations jdbc) {}
-
-    /**
-     * Describes the setting that lets a database crash lose grants, and the remedy. Returns null if there is no such
-     * setting.
-     */
-    default @Nullable String durabilityWarning(JdbcOperations jdbc) {
-        return null;
-    }
-
-    /**
-     * Applies {@link TakeRules} to the rows of all claims in one statement, in claim order. Returns the resulting rows
-     * in any order.
-     */
-    List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims);
-
-    /**
-     * Finds the first available permit for each search in one statement, and takes it if no other request is waiting
-     * for it. Returns one result for each search that found a permit, or null if this database does not support the
-     * statement.
-     */
-    default @Nullable List<FoundPermit> searchPermits(
-            JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
-        return null;
-    }
 
     /** Returns a condition that a column equals one of the given strings. */
     default Sql in(String column, List<String> strings) {
@@ -221,7 +191,7 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return jdbc.query(sql.text(), mapper, sql.values());
     }
 
-    // ---- durable topics
+    // ---- several statements, and large tables
 
     /** Returns SQL for the time of a statement, which is the same for all its rows. */
     default Sql statementTime() {
@@ -274,16 +244,6 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
     /** Returns the statements before and after a transaction that limit its idle time, or none if nothing is needed. */
     default List<String> idleLimitStatements(JdbcOperations jdbc) {
         return List.of();
-    }
-
-    /**
-     * Returns a single statement that assigns messages the positions after the head of their topic and advances the
-     * head. The statement returns the number of messages, or no row if there are none. Returns null if this database
-     * needs several statements.
-     */
-    default @Nullable Sql assignPositionsSql(
-            JdbcOperations jdbc, String log, String cursors, String headId, Sql firstIds) {
-        return null;
     }
 
     /** Returns SQL for the 1-based position of a column's value in a list of strings. */
@@ -340,19 +300,6 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return false;
     }
 
-    /**
-     * Returns a query for a time, and for a transaction that is later than all that have read {@link #statementTime}
-     * before. Only for a database that {@linkplain #scansDeadRows scans dead rows}.
-     */
-    default String writeHorizonQuery() {
-        throw new UnsupportedOperationException();
-    }
-
-    /** Returns a condition that all transactions up to that of {@link #writeHorizonQuery} have ended. */
-    default Sql hasPassedWriteHorizon(long transaction) {
-        throw new UnsupportedOperationException();
-    }
-
     // ---- the caller's transaction
 
     /** Surrounds a statement with settings that keep it from scanning its table, as a plan for a small table would. */
@@ -380,30 +327,6 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return false;
     }
 
-    /** Runs an insert, and returns the addresses that {@link #updateOwnRows} needs, in the order of the ids. */
-    default List<String> insertOwnRows(JdbcOperations jdbc, Sql insert, List<String> ids) {
-        jdbc.update(insert.text(), insert.values());
-        return ids;
-    }
-
-    /**
-     * Updates rows that this transaction has inserted, and returns the ids of those that still exist. Under
-     * {@code SERIALIZABLE}, that conflicts with no other transaction.
-     */
-    default List<String> updateOwnRows(
-            JdbcOperations jdbc, String table, Sql assignment, List<String> ids, List<String> addresses) {
-        Sql condition = new Sql(" where ").add(in("id", ids));
-        Sql update = new Sql("update " + tableReferenceById(table) + " set ")
-                .add(assignment)
-                .add(condition);
-        return jdbc.update(update.text(), update.values()) == ids.size()
-                ? ids
-                : query(
-                        jdbc,
-                        new Sql("select id from " + tableReferenceById(table)).add(condition),
-                        (row, index) -> row.getString(1));
-    }
-
     /** Updates rows by key, using a query plan for the current table size. Returns the row count. */
     default int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
         return jdbc.update(sql.text(), sql.values());
@@ -417,13 +340,6 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
     }
 
     /**
-     * Returns the suffix that makes an insert update these columns of an existing id. Only for {@link #scansDeadRows}.
-     */
-    default String replaceDuplicateClause(List<String> columns) {
-        throw new UnsupportedOperationException();
-    }
-
-    /**
      * Runs an insert, and returns the number of its rows if all keys were new, and otherwise a smaller number. */
     default int insertIfAbsent(JdbcOperations jdbc, Sql insert) {
         try {
@@ -431,33 +347,6 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         } catch (DuplicateKeyException duplicate) {
             return 0;
         }
-    }
-
-    /**
-     * Raises a high-water mark, unless the stored value forbids the update. Returns whether the new value was stored.
-     */
-    default boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        if (mark.update(jdbc)) {
-            return true;
-        }
-        try {
-            return jdbc.update(mark.insertSql(""), mark.values().toArray()) == 1;
-        } catch (DuplicateKeyException duplicate) {
-            // The row has a larger number, or another transaction has just inserted it
-            if (mark.update(jdbc)) {
-                return true;
-            }
-            if (mark.readStoredNumber(jdbc, "").isEmpty()) {
-                // The row was committed after this transaction's snapshot, so its number cannot be compared
-                throw duplicate;
-            }
-            return false;
-        }
-    }
-
-    /** Returns the stored number of a high-water mark and locks its row, or an empty list if there is no row. */
-    default List<Long> lockHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        return mark.readStoredNumber(jdbc, forUpdate());
     }
 
     // ---- tenants

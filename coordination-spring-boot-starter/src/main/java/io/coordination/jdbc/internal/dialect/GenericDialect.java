@@ -1,9 +1,5 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.lock.Claim;
-import io.coordination.jdbc.internal.lock.LeaseRow;
-import io.coordination.jdbc.internal.lock.TakeRules;
-import java.util.List;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
@@ -29,11 +25,6 @@ public record GenericDialect(String product) implements Dialect {
 
     @Override
     public void requireLockSupport(JdbcOperations jdbc) {
-        throw unsupportedDatabase();
-    }
-
-    @Override
-    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
         throw unsupportedDatabase();
     }
 

@@ -1,8 +1,5 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.lock.Claim;
-import io.coordination.jdbc.internal.lock.LeaseRow;
-import io.coordination.jdbc.internal.lock.TakeRules;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,18 +9,12 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.util.StringUtils;
 
 /** The dialect for H2, in any compatibility mode except Oracle. */
 record H2Dialect() implements Dialect {
-
-    private static final String UPDATE_ASSIGNMENTS = TakeRules.assignments("held.", "asked.$1");
-
-    private static final String CLAIM_PARAMETERS =
-            "cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as bigint), cast(? as varchar)";
 
     private static final int MAX_ALTER_ATTEMPTS = 10;
     private static final Duration SETTLING_TIME = Duration.ofMillis(50);
@@ -108,18 +99,5 @@ record H2Dialect() implements Dialect {
     @Override
     public String bigintParameter() {
         return "cast(? as bigint)";
-    }
-
-    @Override
-    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        String row = "(" + rules.row(CLAIM_PARAMETERS, now(), bigintParameter()) + ")";
-        Sql merge = new Sql("select " + LeaseRow.columns(now()) + " from final table (merge into " + rules.table()
-                        + " as held using (values ")
-                .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
-                .add(") as asked " + rules.columns() + " on held.id = asked.id when matched then update set "
-                        + UPDATE_ASSIGNMENTS
-                        + " when not matched then insert " + rules.columns() + " values "
-                        + rules.columns().replaceAll("\\w+", "asked.$0") + ")");
-        return query(jdbc, merge, LeaseRow::mapRow);
     }
 }

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** MariaDB's compound statement, which runs several statements in one round trip on any connection. MySQL has none. */
-final class MariaDbBlock {
+public final class MariaDbBlock {
 
     /** The comment keeps the driver from preparing the block on the server, which rejects its parameters. */
     private static final String START = "/*client prepare*/ begin not atomic ";
 
     private MariaDbBlock() {}
 
-    static Sql of(List<Sql> statements) {
+    public static Sql of(List<Sql> statements) {
         return new Sql(START).addEach(statements, "; ", sql -> sql).add("; end");
     }
 

@@ -1,9 +1,5 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.lock.Claim;
-import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.lock.LeaseRow;
-import io.coordination.jdbc.internal.lock.TakeRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -37,17 +33,8 @@ public record MySqlDialect() implements Dialect {
     /** The dedicated connections, and whether each accepts several statements at once. */
     private static final Map<Connection, Boolean> DEDICATED = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("", "values($1)");
-
-    /**
-     * Appended to the last assignment. Yields the fencing token base if the lease is granted and no other ticket is
-     * waiting, and 0 otherwise.
-     */
-    private static final String RETURN_TOKEN_SUFFIX =
-            " + 0 * last_insert_id(if(owner = values(owner) and next_ticket = 0 and others_wait = 0, token_base, 0))";
-
     /** Makes a write return a generated key, without changing the last one that the application has generated. */
-    private static final String REFUSAL = "last_insert_id(greatest(last_insert_id(), 1))";
+    public static final String REFUSAL = "last_insert_id(greatest(last_insert_id(), 1))";
 
     private static final String CHARACTER_SET_QUERY = "select min(character_set_name) from information_schema.columns"
             + " where table_schema = coalesce(nullif(?, ''), database()) and table_name = ? and character_set_name is not null";
@@ -112,7 +99,7 @@ public record MySqlDialect() implements Dialect {
         return isMariaDb(jdbc) ? MariaDbBlock::withCommit : null;
     }
 
-    private static boolean isMariaDb(JdbcOperations jdbc) {
+    public static boolean isMariaDb(JdbcOperations jdbc) {
         return jdbc.execute(RollbackBehavior::of) == RollbackBehavior.MARIADB;
     }
 
@@ -124,27 +111,6 @@ public record MySqlDialect() implements Dialect {
                 .add(
                         "; if row_count() <> " + rows
                                 + " then signal sqlstate '22012' set message_text = 'The row was changed by another transaction'; end if");
-    }
-
-    /** A cursor reads without locks, whereas the subquery of an update would wait for the rows of open publishers. */
-    @Override
-    public @Nullable Sql assignPositionsSql(
-            JdbcOperations jdbc, String log, String cursors, String headId, Sql firstIds) {
-        if (!isMariaDb(jdbc)) {
-            return null;
-        }
-        return MariaDbBlock.of(List.of(
-                new Sql("declare head_position, assigned bigint default 0"),
-                new Sql("select max(log_position) into head_position from " + cursors + " where id = ?", headId),
-                new Sql("if head_position is not null then for waiting in (")
-                        .add(firstIds)
-                        .add(") do set assigned = assigned + 1; update " + tableReferenceById(log)
-                                + " set log_position = head_position + assigned where id = waiting.id; end for")
-                        .add(
-                                "; update " + cursors
-                                        + " set log_position = head_position + assigned where id = ?; end if",
-                                headId),
-                new Sql("select assigned")));
     }
 
     /** Before {@code execute} runs a write, Connector/J asks the server whether the session is read-only. */
@@ -185,43 +151,6 @@ public record MySqlDialect() implements Dialect {
                         + " coordination.jdbc.data-source to its name.");
             }
         }
-    }
-
-    @Override
-    public @Nullable String durabilityWarning(JdbcOperations jdbc) {
-        String flushSetting = jdbc.queryForObject("select @@innodb_flush_log_at_trx_commit", String.class);
-        return "0".equals(flushSetting) || "2".equals(flushSetting)
-                ? "The database may lose a granted lock in a crash because innodb_flush_log_at_trx_commit is "
-                        + flushSetting + ". Two instances could then hold the same lock. Set it to 1."
-                : null;
-    }
-
-    @Override
-    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        Sql upsert = takeSql(rules, claims, claims.size() == 1 ? "last_insert_id(" + now() + ")" : now());
-        if (claims.size() == 1) {
-            Claim claim = claims.get(0);
-            long tokenBase = executeForLastInsertId(jdbc, upsert.add(RETURN_TOKEN_SUFFIX));
-            if (tokenBase != 0) {
-                return List.of(
-                        new LeaseRow(claim.id(), claim.owner(), claim.thread(), tokenBase, claim.lease(), "", 0));
-            }
-        } else {
-            jdbc.update(upsert.text(), upsert.values());
-        }
-        return query(jdbc, readTakenSql(rules, claims), LeaseRow::mapRow);
-    }
-
-    public static Sql takeSql(TakeRules rules, List<Claim> claims, String tokenBase) {
-        String row = "(" + rules.row("?, ?, ?, ?, ?, ?", tokenBase, "?") + ")";
-        return new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
-                .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
-                .add(" on duplicate key update " + UPSERT_ASSIGNMENTS);
-    }
-
-    private Sql readTakenSql(TakeRules rules, List<Claim> claims) {
-        return new Sql("select " + LeaseRow.columns(now()) + " from " + tableReferenceById(rules.table()) + " where ")
-                .add(in("id", claims.stream().map(Claim::id).toList()));
     }
 
     /** Forces the primary index, because a full scan of a small table would wait for every locked row. */
@@ -292,7 +221,7 @@ public record MySqlDialect() implements Dialect {
     }
 
     /** Returns the update count, or 0 if the statement has evaluated {@link #REFUSAL}. */
-    private static int executeUnlessRefused(JdbcOperations jdbc, Sql upsert) {
+    public static int executeUnlessRefused(JdbcOperations jdbc, Sql upsert) {
         return Objects.requireNonNull(jdbc.execute(
                 connection -> connection.prepareStatement(upsert.text(), Statement.RETURN_GENERATED_KEYS),
                 (PreparedStatement statement) -> {
@@ -302,21 +231,6 @@ public record MySqlDialect() implements Dialect {
                         return duplicate.next() ? 0 : count;
                     }
                 }));
-    }
-
-    /**
-     * Uses an upsert, because updating a missing row takes a gap lock, and two transactions inserting into that gap
-     * would block each other.
-     */
-    @Override
-    public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        String upsert = mark.insertSql("")
-                + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), values(%1$s), if(%3$s, %1$s, %1$s))"
-                        .formatted(mark.column(), mark.operator(), REFUSAL);
-        return executeUnlessRefused(jdbc, new Sql(upsert, mark.values().toArray())) != 0
-                // With useAffectedRows, the driver returns nothing if the row already had this number
-                || (mark.operator().equals("<=")
-                        && lockHighWaterMark(jdbc, mark).contains(mark.number()));
     }
 
     /** The upper bits of {@code uuid_short} are the server's id and the time of its start. */
@@ -335,18 +249,5 @@ public record MySqlDialect() implements Dialect {
     @Override
     public String writeCountersQuery() {
         return "show session status where variable_name regexp '^Com_(insert|update|delete|replace|load)'";
-    }
-
-    /** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */
-    private static long executeForLastInsertId(JdbcOperations jdbc, Sql update) {
-        return Objects.requireNonNull(jdbc.execute(
-                connection -> connection.prepareStatement(update.text(), Statement.RETURN_GENERATED_KEYS),
-                (PreparedStatement statement) -> {
-                    new ArgumentPreparedStatementSetter(update.values()).setValues(statement);
-                    statement.executeUpdate();
-                    try (ResultSet number = statement.getGeneratedKeys()) {
-                        return number.next() ? number.getLong(1) : 0L;
-                    }
-                }));
     }
 }

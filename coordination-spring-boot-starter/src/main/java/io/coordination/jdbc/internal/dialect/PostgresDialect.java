@@ -1,27 +1,18 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.lock.PostgresPermitSearch;
 import static io.coordination.jdbc.internal.dialect.Sql.toTextArray;
 
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
-import io.coordination.jdbc.internal.lock.Claim;
-import io.coordination.jdbc.internal.lock.FoundPermit;
-import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.lock.LeaseRow;
-import io.coordination.jdbc.internal.lock.PermitClaim;
-import io.coordination.jdbc.internal.lock.TakeRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,27 +22,21 @@ import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
-import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 
 /** The dialect for PostgreSQL. Batches are passed as arrays, so one prepared statement serves all batch sizes. */
 public record PostgresDialect() implements Dialect {
 
     private static final boolean HAS_DRIVER = DatabaseProduct.hasNotificationDriver();
 
-    private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("held.", "excluded.$1");
-
     /** These settings are local to the statement's transaction, so they do not leak into a pool or PgBouncer. */
-    private static final String LOCK_TIMEOUT = "set_config('lock_timeout', '500ms', true)";
+    public static final String LOCK_TIMEOUT = "set_config('lock_timeout', '500ms', true)";
 
     /**
      * Forces a flush on commit, because a crash must not undo a granted lock or an assigned log position, regardless of
      * the server configuration. A stronger server setting is kept.
      */
-    private static final String SYNCHRONOUS_COMMIT =
+    public static final String SYNCHRONOUS_COMMIT =
             "set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)";
-
-    /** A single expression that applies the settings for statements that grant locks. */
-    private static final String GRANT_SETTINGS = "(" + LOCK_TIMEOUT + " || " + SYNCHRONOUS_COMMIT + ")";
 
     /**
      * Forces index scans, because a query plan created for a small table stays cached as the table grows, and only an
@@ -105,67 +90,6 @@ public record PostgresDialect() implements Dialect {
     @Override
     public void limitLockWait(JdbcTemplate jdbc) {
         jdbc.setQueryTimeout(LOCK_WAIT_SECONDS);
-    }
-
-    @Override
-    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        List<LeaseRow> taken = claims.size() == 1 ? takeIfUncontended(jdbc, rules, claims.get(0)) : List.of();
-        if (!taken.isEmpty()) {
-            return taken;
-        }
-        Sql upsert = takeAllSql(rules, claims, LeaseRow.columns(now()));
-        return jdbc.query(upsert.text(), LeaseRow::mapRow, upsert.values());
-    }
-
-    /**
-     * The fast path for a single caller when the lock is free and has no waiters. PostgreSQL prepares this statement
-     * much faster than the batch statement.
-     */
-    private List<LeaseRow> takeIfUncontended(JdbcOperations jdbc, TakeRules rules, Claim claim) {
-        Sql upsert = takeIfUncontendedSql(rules, claim, "token_base, others_wait");
-        return jdbc.query(
-                upsert.text(),
-                (row, number) -> new LeaseRow(
-                        claim.id(), claim.owner(), claim.thread(), row.getLong(1), claim.lease(), "", row.getInt(2)),
-                upsert.values());
-    }
-
-    Sql takeIfUncontendedSql(TakeRules rules, Claim claim, String result) {
-        String upsert = "insert into " + rules.table() + " as held " + rules.columns() + " select "
-                + rules.row("?, ?, ?, ?, ?, ?", now(), "?")
-                + " where " + GRANT_SETTINGS
-                + " is not null on conflict (id) do update set owner = excluded.owner, ticket = excluded.ticket, thread = excluded.thread,"
-                + " lease_until = excluded.lease_until, token_base = greatest(held.token_base + 1, excluded.token_base), next_owner = '', next_ticket = 0"
-                + " where held.owner = '' and held.lease_until <= excluded.token_base and held.next_owner in ('', excluded.owner)"
-                + " returning " + result;
-        return new Sql(upsert, claim.values());
-    }
-
-    public Sql takeAllSql(TakeRules rules, List<Claim> claims, String result) {
-        return new Sql(
-                "insert into " + rules.table() + " as held " + rules.columns() + " select "
-                        + rules.row("id, lock_name, lock_key, owner, ticket, thread", now(), "lease")
-                        + " from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as bigint[]), cast(? as text[]),"
-                        + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
-                        + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + UPSERT_ASSIGNMENTS
-                        + " returning " + result,
-                claims.get(0).headroom(),
-                toTextArray(claims, Claim::id),
-                toTextArray(claims, Claim::name),
-                toTextArray(claims, Claim::key),
-                toTextArray(claims, Claim::owner),
-                claims.stream().mapToLong(Claim::ticket).toArray(),
-                toTextArray(claims, Claim::thread),
-                claims.stream().mapToLong(Claim::lease).toArray());
-    }
-
-    @Override
-    public List<FoundPermit> searchPermits(JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
-        Sql search = PostgresPermitSearch.statement(rules, searches, now(), GRANT_SETTINGS);
-        return query(
-                jdbc,
-                search,
-                (row, index) -> new FoundPermit(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
     }
 
     @Override
@@ -224,7 +148,7 @@ public record PostgresDialect() implements Dialect {
                 .add(" returning 1) select 1 / cast(count(*) = " + rows + " as integer) from changed");
     }
 
-    /** The transaction gets its id before it reads the clock, which {@link #writeHorizonQuery} relies on. */
+    /** The transaction gets its id before it reads the clock, which the write horizon of topics relies on. */
     @Override
     public Sql statementTime() {
         return new Sql("(select " + now() + " from txid_current())");
@@ -233,19 +157,6 @@ public record PostgresDialect() implements Dialect {
     @Override
     public boolean scansDeadRows() {
         return true;
-    }
-
-    @Override
-    public String writeHorizonQuery() {
-        return "select cast(extract(epoch from transaction_timestamp()) * 1000000 as bigint), txid_current()";
-    }
-
-    @Override
-    public Sql hasPassedWriteHorizon(long transaction) {
-        return new Sql(
-                "(txid_snapshot_xmin(txid_current_snapshot()) > ? or txid_snapshot_xmax(txid_current_snapshot()) < ?)",
-                transaction,
-                transaction);
     }
 
     @Override
@@ -283,21 +194,6 @@ public record PostgresDialect() implements Dialect {
     @Override
     public List<String> beginBulkStatements() {
         return List.of("begin isolation level read committed");
-    }
-
-    @Override
-    public Sql assignPositionsSql(JdbcOperations jdbc, String log, String cursors, String headId, Sql firstIds) {
-        return new Sql("with next as (select cast(array(")
-                .add(firstIds)
-                .add(
-                        ") as text[]) as ids), numbered as (update " + log
-                                + " set log_position = (select log_position from " + cursors + " where id = ?)"
-                                + " + array_position((select ids from next), cast(id as text)) where id = any(cast((select ids from next) as text[])) returning 1)"
-                                + " update " + cursors
-                                + " set log_position = log_position + (select count(*) from numbered)"
-                                + " where id = ? and exists (select from numbered) returning (select count(*) from numbered)",
-                        headId,
-                        headId);
     }
 
     @Override
@@ -349,70 +245,15 @@ public record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public List<String> insertOwnRows(JdbcOperations jdbc, Sql insert, List<String> ids) {
-        return jdbc.query(
-                insert.text() + " returning cast(ctid as text)", (row, index) -> row.getString(1), insert.values());
-    }
-
-    /** Finds the rows by their physical addresses, because a scan of the table or of an index takes predicate locks. */
-    @Override
-    public List<String> updateOwnRows(
-            JdbcOperations jdbc, String table, Sql assignment, List<String> ids, List<String> addresses) {
-        Sql update = new Sql("update " + table + " set ")
-                .add(assignment)
-                .add(" where ctid = any(cast(cast(? as text[]) as tid[])) and ", (Object)
-                        addresses.toArray(String[]::new))
-                .add(in("id || ''", ids))
-                .add(" returning id");
-        List<Sql> steps = usingIndexes(update);
-
-        if (!canPipeline(jdbc)) {
-            jdbc.execute(steps.get(0).text());
-            List<String> updated = jdbc.query(update.text(), (row, index) -> row.getString(1), update.values());
-            jdbc.execute(steps.get(2).text());
-            return updated;
-        }
-        return queryAfterSetting(jdbc, new Sql("").addEach(steps, "; ", step -> step));
-    }
-
-    /** Runs several statements in one round trip, and returns the rows of the second. */
-    private static List<String> queryAfterSetting(JdbcOperations jdbc, Sql statements) {
-        return Objects.requireNonNull(jdbc.execute(statements.text(), (PreparedStatement statement) -> {
-            new ArgumentPreparedStatementSetter(statements.values()).setValues(statement);
-            statement.execute();
-            statement.getMoreResults();
-            try (ResultSet rows = statement.getResultSet()) {
-                return new RowMapperResultSetExtractor<>((row, index) -> row.getString(1)).extractData(rows);
-            }
-        }));
-    }
-
-    @Override
     public int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
         return query(jdbc, new Sql("").add(sql).add(" returning 1"), (row, index) -> index)
                 .size();
-    }
-
-    @Override
-    public String replaceDuplicateClause(List<String> columns) {
-        return columns.stream()
-                .map(column -> column + " = excluded." + column)
-                .collect(Collectors.joining(", ", " on conflict (id) do update set ", ""));
     }
 
     /** Ignores conflicts, because a failed statement would abort the transaction. */
     @Override
     public String ignoreDuplicateClause() {
         return " on conflict do nothing";
-    }
-
-    @Override
-    public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        String onConflict = " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s"
-                .formatted(mark.column(), mark.operator());
-        return jdbc.update(
-                        mark.insertSql(" as mark") + onConflict, mark.values().toArray())
-                == 1;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.coordination.jdbc.internal.fence;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.transaction.AfterEnd;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.lock.Resource;
 import java.sql.Connection;

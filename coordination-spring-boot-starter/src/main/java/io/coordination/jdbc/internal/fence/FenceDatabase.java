@@ -18,6 +18,7 @@ import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.sql.Connection;
@@ -72,7 +73,7 @@ public final class FenceDatabase implements AutoCloseable {
     private final SerialTask recheck =
             SerialTask.standalone("Reading the fence table", "coordination-fences", this::recheck);
     private final SerialTask sweeper;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
     private final AtomicBoolean isDown = new AtomicBoolean();
     private volatile @Nullable Setup latest;
     private volatile boolean hasRaised;
@@ -220,7 +221,7 @@ public final class FenceDatabase implements AutoCloseable {
     void warnOfFallback() {
         Setup known = latest;
         String problem = known == null || known.problem().isEmpty() ? connectionProblem : known.problem();
-        if (!problem.isEmpty() && hasWarned.compareAndSet(false, true)) {
+        if (!problem.isEmpty() && warning.once()) {
             log.warn("Fenced locks fall back to advisory locks, which protect only reads in transactions. {}", problem);
         }
     }

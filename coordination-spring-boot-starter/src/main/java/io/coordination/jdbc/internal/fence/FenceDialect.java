@@ -1,14 +1,16 @@
 package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.RollbackBehavior;
 import io.coordination.jdbc.internal.dialect.MySqlDialect;
 import io.coordination.jdbc.internal.dialect.PostgresDialect;
+import io.coordination.jdbc.internal.dialect.RollbackBehavior;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
 import java.sql.Connection;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /** The statements and rules of fenced locks that differ between databases. */
@@ -168,5 +170,62 @@ public enum FenceDialect {
         return this == MYSQL
                 ? new Sql("select ").addEach(digests, ", ", digest -> new Sql("release_lock(?)", digest))
                 : null;
+    }
+
+    /** Raises a high-water mark, unless the stored value forbids the update. Returns whether the new value was stored. */
+    boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        return switch (this) {
+            case POSTGRESQL -> raiseOnPostgres(jdbc, mark);
+            case MYSQL -> raiseOnMySql(jdbc, mark);
+            case OTHER -> updateOrInsert(jdbc, mark);
+        };
+    }
+
+    private static boolean raiseOnPostgres(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        String onConflict = " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s"
+                .formatted(mark.column(), mark.operator());
+        return jdbc.update(
+                        mark.insertSql(" as mark") + onConflict, mark.values().toArray())
+                == 1;
+    }
+
+    /**
+     * Uses an upsert, because updating a missing row takes a gap lock, and two transactions inserting into that gap
+     * would block each other.
+     */
+    private static boolean raiseOnMySql(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        String upsert = mark.insertSql("")
+                + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), values(%1$s), if(%3$s, %1$s, %1$s))"
+                        .formatted(mark.column(), mark.operator(), MySqlDialect.REFUSAL);
+        return MySqlDialect.executeUnlessRefused(
+                                jdbc, new Sql(upsert, mark.values().toArray()))
+                        != 0
+                // With useAffectedRows, the driver returns nothing if the row already had this number
+                || (mark.operator().equals("<=")
+                        && lockHighWaterMark(jdbc, mark).contains(mark.number()));
+    }
+
+    private static boolean updateOrInsert(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        if (mark.update(jdbc)) {
+            return true;
+        }
+        try {
+            return jdbc.update(mark.insertSql(""), mark.values().toArray()) == 1;
+        } catch (DuplicateKeyException duplicate) {
+            // The row has a larger number, or another transaction has just inserted it
+            if (mark.update(jdbc)) {
+                return true;
+            }
+            if (mark.readStoredNumber(jdbc, "").isEmpty()) {
+                // The row was committed after this transaction's snapshot, so its number cannot be compared
+                throw duplicate;
+            }
+            return false;
+        }
+    }
+
+    /** Returns the stored number of a high-water mark and locks its row, or an empty list if there is no row. */
+    static List<Long> lockHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        return mark.readStoredNumber(jdbc, " for update");
     }
 }

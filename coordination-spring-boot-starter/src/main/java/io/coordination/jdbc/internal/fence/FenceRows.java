@@ -5,12 +5,12 @@ import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.lock.TakeRules;
+import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.schema.RowSweep;
 import io.coordination.jdbc.internal.schema.TableFormat;
-import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.dialect.Sql;
-import io.coordination.jdbc.internal.lock.TakeRules;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
 import java.time.Duration;
@@ -261,7 +261,9 @@ public record FenceRows(
             }
             return dialect.updateInCallersTransaction(jdbc, update) == 1
                     ? fence.token()
-                    : dialect.lockHighWaterMark(jdbc, row).stream().findFirst().orElse(0L);
+                    : FenceDialect.lockHighWaterMark(jdbc, row).stream()
+                            .findFirst()
+                            .orElse(0L);
         } catch (DataAccessException failure) {
             if (SqlErrors.isSnapshotConflict(failure)) {
                 return 0;

@@ -2,6 +2,7 @@ package io.coordination.jdbc.internal.fence;
 
 import io.coordination.lock.Resource;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -30,7 +31,7 @@ public final class FenceWaits {
     private static final Duration WARN_AFTER = Duration.ofSeconds(3);
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
-    private final AtomicLong nextWarningAt = new AtomicLong(System.nanoTime());
+    private final WarningLimit warning = new WarningLimit();
     private final AtomicLong blockedCount = new AtomicLong();
 
     /** The lock name of each call that has waited long, and is still waiting. */
@@ -84,9 +85,7 @@ public final class FenceWaits {
     }
 
     private void warn(Resource resource) {
-        long now = System.nanoTime();
-        long next = nextWarningAt.get();
-        if (now - next >= 0 && nextWarningAt.compareAndSet(next, now + WARNING_INTERVAL.toNanos())) {
+        if (warning.every(WARNING_INTERVAL, System.nanoTime())) {
             log.warn(
                     "The fencing check of {} has waited {} s for the database. {}",
                     resource,

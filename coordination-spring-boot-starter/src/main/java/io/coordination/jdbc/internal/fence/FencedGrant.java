@@ -1,12 +1,14 @@
 package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.RollbackBehavior;
 import io.coordination.jdbc.internal.dialect.MySqlDialect;
 import io.coordination.jdbc.internal.dialect.PostgresDialect;
+import io.coordination.jdbc.internal.dialect.RollbackBehavior;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.lock.Claim;
 import io.coordination.jdbc.internal.lock.LeaseRow;
-import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.lock.MySqlLockDialect;
+import io.coordination.jdbc.internal.lock.PostgresLockDialect;
 import io.coordination.jdbc.internal.lock.TakeRules;
 import io.coordination.lock.FencingToken;
 import java.util.List;
@@ -41,7 +43,7 @@ public record FencedGrant(TakeRules rules, String table, String usedAt, Sql dige
         }
         PostgresDialect dialect = new PostgresDialect();
         return runner.apply(onPostgres(
-                dialect.takeAllSql(rules, claims, "*"),
+                new PostgresLockDialect(dialect).takeAllSql(rules, claims, "*"),
                 dialect.in("owner", fenced.stream().map(Claim::owner).toList())));
     }
 
@@ -93,7 +95,7 @@ public record FencedGrant(TakeRules rules, String table, String usedAt, Sql dige
         Sql read = new Sql(select(dialect.tableReferenceById(rules.table()), dialect.tableReferenceById(table))
                         + " where ")
                 .add(dialect.in("id", claims.stream().map(Claim::id).toList()));
-        return List.of(MySqlDialect.takeSql(rules, claims, rules.now()), raise, read);
+        return List.of(MySqlLockDialect.takeSql(rules, claims, rules.now()), raise, read);
     }
 
     private String insert(String alias) {

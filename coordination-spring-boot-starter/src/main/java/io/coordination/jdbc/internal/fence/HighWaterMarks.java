@@ -5,15 +5,16 @@ import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Timeouts;
+import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
-import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -150,7 +151,7 @@ public final class HighWaterMarks {
             String table = run(tableName);
             HighWaterMarkUpdate update = run(jdbc -> format(jdbc, table)
                     .toUpdate(table, layout.keys(), key, layout.number(), number, layout.comparison()));
-            if (!run(jdbc -> format(jdbc).dialect().raiseHighWaterMark(jdbc, update))) {
+            if (!run(jdbc -> FenceDialect.of(format(jdbc).dialect()).raiseHighWaterMark(jdbc, update))) {
                 return null;
             }
             open.watch();
@@ -158,11 +159,6 @@ public final class HighWaterMarks {
         } catch (DataAccessException e) {
             throw layout.table().translateFailure(e, errorPrefix + ": ");
         }
-    }
-
-    /** See {@link CallersTransaction#watchRowLock}. */
-    public void watchRowLock(HighWaterMarkUpdate update, Supplier<RuntimeException> failure) {
-        transaction.watchRowLock(update, failure);
     }
 
     /**
@@ -174,9 +170,10 @@ public final class HighWaterMarks {
                 "update %1$s set %2$s = %2$s where id = ? and %2$s >= ?".formatted(update.table(), layout.number()),
                 update.id(),
                 update.number());
-        transaction.require().beforeCommit(() -> {
-            transaction.requireWithCommit(confirmation, 1, () -> new TransactionAbortedException(""));
-        });
+        ThreadTransaction open = transaction.require();
+        Consumer<RuntimeException> onFailure = CallersTransaction.failWith(() -> new TransactionAbortedException(""));
+        open.beforeCommit(() -> run(jdbc -> jdbc.dialect().canPipeline(jdbc)
+                && CallersTransaction.changeWithCommit(open, jdbc, confirmation, 1, onFailure)));
     }
 
     /** Fails if the database has rolled back the number, unless the commit would notice that anyway. */
@@ -195,6 +192,16 @@ public final class HighWaterMarks {
         template.setTimeout((int) timeout.toSeconds());
         template.executeWithoutResult(status -> {
             raise(key, number, errorPrefix);
+        });
+    }
+
+    /** Makes the commit fail if the transaction has lost the lock of the row, and a larger number is stored there. */
+    public void watchRowLock(HighWaterMarkUpdate update, Supplier<RuntimeException> failure) {
+        transaction.require().watchRowLock(update.id(), () -> {
+            if (run(jdbc -> FenceDialect.lockHighWaterMark(jdbc, update)).stream()
+                    .anyMatch(stored -> stored > (Long) update.number())) {
+                throw failure.get();
+            }
         });
     }
 

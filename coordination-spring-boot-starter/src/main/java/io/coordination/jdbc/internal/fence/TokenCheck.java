@@ -4,10 +4,10 @@ import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
-import io.coordination.jdbc.internal.dialect.Sql;
-import io.coordination.jdbc.internal.transaction.LastStatement;
+import io.coordination.jdbc.internal.transaction.AfterEnd;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.sql.Connection;
 import java.sql.Savepoint;
@@ -56,19 +56,23 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
      */
     private void checkWithCommit(Session jdbc, FenceRows rows) {
         boolean waits = rows.noWaitPrefix().isEmpty() || !fences.get(0).lease.isAcquiredByCallingThread();
-        Consumer<RuntimeException> onFailure = failure -> {
-            if (waits || !SqlErrors.isLockTimeout(failure)) {
-                throw SqlErrors.isDivisionByZero(failure) ? refuse() : failure;
-            }
-            requireNoLaterToken(rows);
-        };
+
         Runnable runAlone = () -> {
             if (!Database.callOnCallers(jdbc.connection(), last -> check(last, rows, fences))) {
                 throw refuse();
             }
         };
         Sql check = rows.checkSql(waits ? rows.writePrefix() : rows.noWaitPrefix(), fences);
-        CallersTransaction.changeLast(transaction, jdbc, new LastStatement(check, onFailure, runAlone), fences.size());
+        Consumer<RuntimeException> onFailure = failure -> {
+            if (waits || !SqlErrors.isLockTimeout(failure)) {
+                throw SqlErrors.isDivisionByZero(failure) ? refuse() : failure;
+            }
+            requireNoLaterToken(rows);
+            runAlone.run();
+        };
+        if (!CallersTransaction.changeWithCommit(transaction, jdbc, check, fences.size(), onFailure)) {
+            runAlone.run();
+        }
     }
 
     private void requireNoLaterToken(FenceRows rows) {

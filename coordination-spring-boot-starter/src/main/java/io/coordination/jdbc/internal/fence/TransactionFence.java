@@ -6,6 +6,7 @@ import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
 import io.coordination.jdbc.internal.fence.LeaseFence.Token;
+import io.coordination.jdbc.internal.transaction.AfterEnd;
 import io.coordination.jdbc.internal.transaction.IsolationLevels;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;

@@ -5,9 +5,9 @@ import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.schema.TableFormat;
-import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.lock.LeaseBatches;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Permit;
@@ -91,10 +91,11 @@ public final class LockRows {
      * two batches cannot deadlock.
      */
     Map<String, LeaseRow> tryAcquire(Session jdbc, List<Claim> claims) {
-        return rowsById(dialect.take(
-                jdbc,
-                rules,
-                claims.stream().sorted(Comparator.comparing(Claim::id)).toList()));
+        return rowsById(LockDialect.of(dialect)
+                .take(
+                        jdbc,
+                        rules,
+                        claims.stream().sorted(Comparator.comparing(Claim::id)).toList()));
     }
 
     /** Also raises the tokens of fenced locks where possible. Each request has its claim at the same index. */
@@ -104,11 +105,12 @@ public final class LockRows {
         return taken == null ? tryAcquire(jdbc, claims) : rowsById(taken);
     }
 
-    /** See {@link Dialect#searchPermits}. */
+    /** See {@link LockDialect#searchPermits}. */
     @Nullable
     List<FoundPermit> searchPermits(Session jdbc, List<LeaseRequest> searches) {
-        return dialect.searchPermits(
-                jdbc, rules, searches.stream().map(this::toPermitClaim).toList());
+        return LockDialect.of(dialect)
+                .searchPermits(
+                        jdbc, rules, searches.stream().map(this::toPermitClaim).toList());
     }
 
     private PermitClaim toPermitClaim(LeaseRequest search) {

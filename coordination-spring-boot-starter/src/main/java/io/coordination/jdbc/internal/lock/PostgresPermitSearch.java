@@ -2,8 +2,8 @@ package io.coordination.jdbc.internal.lock;
 
 import static io.coordination.jdbc.internal.dialect.Sql.toTextArray;
 
-import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.lock.Permit;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * The statement that acquires the first available permit. It computes permit ids the same way as {@link TableFormat}.
  */
-public final class PostgresPermitSearch {
+final class PostgresPermitSearch {
 
     private static final String SQL = """
             with chosen as (
@@ -44,7 +44,7 @@ public final class PostgresPermitSearch {
      * @param now the expression for the database's time
      * @param grantSettings an expression that applies the settings for a grant
      */
-    public static Sql statement(TakeRules rules, List<PermitClaim> searches, String now, String grantSettings) {
+    static Sql statement(TakeRules rules, List<PermitClaim> searches, String now, String grantSettings) {
         List<Claim> claims = searches.stream().map(PermitClaim::claim).toList();
         HexFormat hex = HexFormat.of();
         return new Sql(

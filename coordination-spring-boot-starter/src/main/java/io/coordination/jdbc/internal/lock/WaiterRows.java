@@ -1,8 +1,8 @@
 package io.coordination.jdbc.internal.lock;
 
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.lock.Ticket;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.message;
 
-import io.coordination.jdbc.internal.timer.TimerMark;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.durable.Cursor;
@@ -15,12 +14,13 @@ import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.schema.TableStatus;
-import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.timer.TimerMark;
 import io.coordination.work.internal.Headers;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -3,7 +3,6 @@ package io.coordination.jdbc.internal.message;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ final class FloorKeeper {
             }
             if (horizon == null && Math.abs(progress - raisedAtProgress) >= STEP) {
                 horizon = tables.runWithoutTransaction(statements -> statements.query(
-                                new Sql(dialect.writeHorizonQuery()),
+                                new Sql(MessageDialect.Postgres.WRITE_HORIZON),
                                 (row, index) -> new Horizon(row.getLong(1), row.getLong(2), progress)))
                         .get(0);
             }
@@ -99,11 +98,11 @@ final class FloorKeeper {
                 .add(
                         ") from " + tables.cursor + " c where c.scope_id = ? and c.kind in ('HEAD', 'ONCE') and ",
                         tables.scope)
-                .add(dialect.hasPassedWriteHorizon(passed.transaction()))
+                .add(MessageDialect.Postgres.hasPassedWriteHorizon(passed.transaction()))
                 .add(" order by c.id");
         return new Sql("insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS + ") ")
                 .add(floors)
-                .add(dialect.replaceDuplicateClause(List.of("log_position", "seen_at")));
+                .add(MessageDialect.Postgres.REPLACE_CURSOR);
     }
 
     private static Sql min(String table, String column, String condition, Sql floor) {

@@ -2,8 +2,8 @@ package io.coordination.jdbc.internal.message;
 
 import io.coordination.jdbc.internal.connection.CachedRead;
 import io.coordination.jdbc.internal.connection.Database;
-import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.work.internal.Headers;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.coordination.jdbc.internal.message;
 
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.fence.HighWaterMarks;
 import io.coordination.jdbc.internal.schema.TableFormat;
-import io.coordination.jdbc.internal.dialect.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.coordination.jdbc.internal.message;
 
-import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.schema.TableFormat;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;

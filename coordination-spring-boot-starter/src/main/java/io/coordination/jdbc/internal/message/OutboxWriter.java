@@ -8,10 +8,10 @@ import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.HybridClock;
@@ -79,7 +79,8 @@ public final class OutboxWriter {
         return hybridClock.next(clock.now().micros());
     }
 
-    public NewMessage newMessage(ProcessId owner, String topic, Body payload, Headers messageHeaders, boolean hasOutboxRow) {
+    public NewMessage newMessage(
+            ProcessId owner, String topic, Body payload, Headers messageHeaders, boolean hasOutboxRow) {
         long number = nextTimestamp();
         return new NewMessage(
                 new Row(keys.newLoggedKey(number), owner, null, topic, payload, messageHeaders), number, hasOutboxRow);

@@ -18,8 +18,8 @@ record Sequencer(DurableTables tables) {
                 .add(tables.floors.fromTime(dialect, "committed_at", new Sql("?", topicId)))
                 .add(" order by topic_id, log_position, committed_at, message_number" + dialect.limit("?"), maximum);
         List<Long> head = tables.lockCursor(statements, topicId);
-        Sql singleStatement = statements.ask(
-                jdbc -> dialect.assignPositionsSql(jdbc, tables.log, tables.cursor, topicId, selectUnsequencedIds));
+        Sql singleStatement = statements.ask(jdbc -> MessageDialect.of(dialect)
+                .assignPositionsSql(jdbc, tables.log, tables.cursor, topicId, selectUnsequencedIds));
         if (singleStatement != null) {
             List<Long> count = statements.query(singleStatement, DurableTables::mapLong);
             return () -> count.isEmpty() ? 0 : Math.toIntExact(count.get(0));

@@ -3,10 +3,12 @@ package io.coordination.jdbc.internal.message;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.transaction.DelayedWrite;
+import io.coordination.jdbc.internal.transaction.LastStatements;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import java.sql.Connection;
@@ -19,9 +21,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Writes the messages of one transaction to the log, if possible in one statement that is sent with the commit.
@@ -54,7 +58,7 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
      */
     private @Nullable RuntimeException delayedFailure;
 
-    /** @param address see {@link Dialect#insertOwnRows} */
+    /** @param address see {@link MessageDialect#insertOwnRows} */
     private record WrittenRow(String key, String address, AtomicBoolean isUndone) {}
 
     private TransactionMessages(MessageInserts inserts, Session jdbc, ThreadTransaction transaction) {
@@ -92,8 +96,20 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
         if (!isWriteScheduled) {
             isWriteScheduled = true;
             // The second step runs after the actions of other features, which have more need to be sent with the commit
-            transaction.beforeCommit(() -> transaction.beforeCommit(
-                    () -> statements.runLast(this::takeRemainingStatements, joinWithCommit, this::runExplained)));
+            transaction.beforeCommit(() -> transaction.beforeCommit(this::writeLast));
+        }
+    }
+
+    private void writeLast() {
+        Supplier<List<Sql>> remaining = SingletonSupplier.of(this::takeRemainingStatements)::obtain;
+        if (joinWithCommit == null
+                || !transaction.commitWith(new LastStatements(remaining, joinWithCommit, this::runExplained))) {
+            List<Sql> writes = remaining.get();
+            runExplained(() -> statements.runInside(jdbc -> {
+                Statements pipeline = new Statements(jdbc);
+                writes.forEach(pipeline::execute);
+                return pipeline.flush();
+            }));
         }
     }
 
@@ -155,7 +171,8 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
     private boolean insert(Session jdbc, List<NewMessage> messages) {
         List<String> keys =
                 messages.stream().map(message -> message.row().key()).toList();
-        List<String> addresses = dialect.insertOwnRows(jdbc, inserts.insertIntoLog(dialect, messages), keys);
+        List<String> addresses =
+                MessageDialect.of(dialect).insertOwnRows(jdbc, inserts.insertIntoLog(dialect, messages), keys);
         for (int i = 0; i < keys.size(); i++) {
             unstamped.add(new WrittenRow(
                     keys.get(i), addresses.get(i), messages.get(i).isUndone()));
@@ -196,12 +213,13 @@ final class TransactionMessages implements TransactionSynchronization, DelayedWr
         Set<String> updated = new HashSet<>();
         for (int from = 0; from < unstamped.size(); from += MAX_MESSAGES_PER_INSERT) {
             List<WrittenRow> rows = unstamped.subList(from, Math.min(unstamped.size(), from + MAX_MESSAGES_PER_INSERT));
-            updated.addAll(statements.runInside(jdbc -> dialect.updateOwnRows(
-                    jdbc,
-                    inserts.log(),
-                    new Sql("committed_at = ").add(dialect.statementTime()),
-                    rows.stream().map(WrittenRow::key).toList(),
-                    rows.stream().map(WrittenRow::address).toList())));
+            updated.addAll(statements.runInside(jdbc -> MessageDialect.of(dialect)
+                    .updateOwnRows(
+                            jdbc,
+                            inserts.log(),
+                            new Sql("committed_at = ").add(dialect.statementTime()),
+                            rows.stream().map(WrittenRow::key).toList(),
+                            rows.stream().map(WrittenRow::address).toList())));
         }
         unstamped.forEach(row -> row.isUndone().set(!updated.contains(row.key())));
         unstamped.clear();

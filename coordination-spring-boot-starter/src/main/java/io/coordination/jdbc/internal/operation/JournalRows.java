@@ -1,7 +1,7 @@
 package io.coordination.jdbc.internal.operation;
 
-import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.journal.End;
 import io.coordination.journal.Intent;
 import io.coordination.journal.Progress;

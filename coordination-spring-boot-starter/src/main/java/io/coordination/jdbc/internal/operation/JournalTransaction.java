@@ -3,13 +3,14 @@ package io.coordination.jdbc.internal.operation;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.PoolState;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.journal.End;
 import io.coordination.journal.Journal;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -76,10 +77,13 @@ public final class JournalTransaction implements Journal.Transaction {
     public boolean endWithCommit(End end, Consumer<Commit> onSent) {
         transaction.watch();
         Sql insert = statements.runInside(jdbc -> inserts.buildEndInsert(jdbc, end));
-        return statements.sendWithCommit(insert, commit -> {
+        Consumer<Runnable> wrapper = commit -> {
             Commit result = Commit.UNANSWERED;
             try {
-                commit.run();
+                statements.runInside(jdbc -> {
+                    commit.run();
+                    return jdbc;
+                });
                 result = Commit.CONFIRMED;
             } catch (DataAccessException failure) {
                 result = SqlErrors.isServerResponse(failure) ? Commit.REFUSED : Commit.UNANSWERED;
@@ -87,7 +91,9 @@ public final class JournalTransaction implements Journal.Transaction {
             } finally {
                 onSent.accept(result);
             }
-        });
+        };
+        return statements.runInside(jdbc -> jdbc.dialect().canPipeline(jdbc)
+                && CallersTransaction.sendWithCommit(transaction, jdbc, List.of(insert), wrapper));
     }
 
     @Override

@@ -1,8 +1,5 @@
 package io.coordination.jdbc.internal.timer;
 
-import io.coordination.jdbc.internal.message.DurableTables;
-import io.coordination.jdbc.internal.message.OutboxWriter;
-import io.coordination.jdbc.internal.message.HeadersColumn;
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.durable.internal.TimerTopics;
@@ -14,10 +11,13 @@ import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.message.DurableTables;
+import io.coordination.jdbc.internal.message.HeadersColumn;
+import io.coordination.jdbc.internal.message.OutboxWriter;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.timer.internal.DueTime;
 import io.coordination.timer.internal.StoredTimer;

@@ -1,15 +1,15 @@
 package io.coordination.jdbc.internal.timer;
 
-import io.coordination.jdbc.internal.message.DurableTables;
-import io.coordination.jdbc.internal.message.OutboxWriter;
-import io.coordination.jdbc.internal.message.MessageInserts;
-import io.coordination.jdbc.internal.message.NewMessage;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.durable.internal.TimerTopics;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.message.DurableTables;
+import io.coordination.jdbc.internal.message.MessageInserts;
+import io.coordination.jdbc.internal.message.NewMessage;
+import io.coordination.jdbc.internal.message.OutboxWriter;
 import io.coordination.work.internal.Headers;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,13 +1,13 @@
 package io.coordination.jdbc.internal.timer;
 
-import io.coordination.jdbc.internal.message.DurableTables;
-import io.coordination.jdbc.internal.message.OutboxWriter;
-import io.coordination.jdbc.internal.message.OutboxKeys;
 import io.coordination.channel.Body;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.message.DurableTables;
+import io.coordination.jdbc.internal.message.OutboxKeys;
+import io.coordination.jdbc.internal.message.OutboxWriter;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.timer.internal.DueTime;
 import io.coordination.timer.internal.TimerName;

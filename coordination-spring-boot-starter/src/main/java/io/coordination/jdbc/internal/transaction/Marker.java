@@ -1,7 +1,7 @@
 package io.coordination.jdbc.internal.transaction;
 
-import io.coordination.jdbc.internal.dialect.TransactionState;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;

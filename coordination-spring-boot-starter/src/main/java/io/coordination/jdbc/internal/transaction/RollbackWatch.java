@@ -1,13 +1,12 @@
 package io.coordination.jdbc.internal.transaction;
 
-import io.coordination.jdbc.internal.dialect.TransactionState;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 
@@ -30,10 +29,8 @@ final class RollbackWatch {
     private boolean requiresLiveConnection;
     private boolean hasLostSavepoint;
     private boolean hasReplacedMarker;
-    private boolean isChecked;
     private int openSavepoints;
     private @Nullable Marker marker;
-    private @Nullable LastStatement lastStatement;
 
     /** Tests whether the driver has closed the connection. Set just before the commit. */
     private @Nullable BooleanSupplier isClosed;
@@ -105,7 +102,7 @@ final class RollbackWatch {
     }
 
     TransactionState check() {
-        isChecked = true;
+
         if (isKnownRolledBack()) {
             return TransactionState.ROLLED_BACK;
         }
@@ -122,48 +119,12 @@ final class RollbackWatch {
         return connection.commitsImplicitly() ? TransactionState.MAY_HAVE_COMMITTED : TransactionState.INTACT;
     }
 
-    /** Returns false if the marker cannot be checked together with the commit, or another statement has that place. */
-    boolean addToCommit(LastStatement statement) {
-        boolean isPossible = !isChecked
-                && lastStatement == null
-                && marker != null
-                && marker.commitIfIntact() != null
-                && !isInSavepoint();
-        lastStatement = isPossible ? statement : lastStatement;
-        return isPossible;
-    }
-
-    /** Returns a check that also commits if the transaction is intact, or null if the check must come first. */
+    /** Returns {@link Marker#commitIfIntact}, or null if the check must come first. */
     @Nullable
-    Supplier<TransactionState> checkWithCommit() {
-        Function<List<Sql>, TransactionState> commit =
-                marker == null || isKnownRolledBack() || hasReplacedMarker || requiresLiveConnection
-                        ? null
-                        : marker.commitIfIntact();
-        return commit == null
+    Function<List<Sql>, TransactionState> checkWithCommit() {
+        return marker == null || isKnownRolledBack() || hasReplacedMarker || requiresLiveConnection
                 ? null
-                : () -> {
-                    isChecked = true;
-                    LastStatement last = lastStatement;
-                    try {
-                        TransactionState state = commit.apply(last == null ? List.of() : List.of(last.sql()));
-                        lastStatement = state == TransactionState.INTACT ? null : last;
-                        return state;
-                    } catch (RuntimeException failure) {
-                        if (last == null) {
-                            throw failure;
-                        }
-                        last.onFailure().accept(failure);
-                        return TransactionState.INTACT;
-                    }
-                };
-    }
-
-    /** Called after a check, which may not have sent the statement. */
-    void runUnsentStatement() {
-        if (lastStatement != null) {
-            lastStatement.runAlone().run();
-        }
+                : marker.commitIfIntact();
     }
 
     /** Whether {@link #check} would have noticed a rollback. */

@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.transaction;
 
 import io.coordination.TransactionAbortedException;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,9 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
@@ -83,7 +84,7 @@ public final class ThreadTransaction {
 
     private volatile Phase phase = Phase.RUNNING;
     private boolean isSuspended;
-    private @Nullable Runnable pipelinedCommit;
+    private @Nullable LastStatements last;
     private boolean isCommitSent;
     private volatile boolean isVerified;
 
@@ -199,6 +200,10 @@ public final class ThreadTransaction {
         return phase != Phase.RUNNING;
     }
 
+    public String name() {
+        return name;
+    }
+
     public boolean isReadOnly() {
         return isReadOnly;
     }
@@ -309,26 +314,24 @@ public final class ThreadTransaction {
     }
 
     /**
-     * Lets the given action send the commit, together with a last statement. This saves a round trip, and the process
-     * cannot pause between the two. The manager's own commit then sends nothing.
+     * Schedules statements for the round trip of the commit. The manager's own commit then sends nothing.
      *
-     * @return false if other code could still run before the manager's commit, or another statement has that place
+     * @return false if other code could still run before the manager's commit, or another feature has that place
      */
-    public boolean commitWith(Runnable statementAndCommit) {
-        boolean isPossible = pipelinedCommit == null
-                && !isCommitSent
-                && !rollbackWatch.isInSavepoint()
-                && tracker != null
-                && tracker.isLastBeforeCommit(this);
+    public boolean commitWith(LastStatements statements) {
+        boolean isPossible = last == null && maySendCommit();
         if (isPossible) {
-            pipelinedCommit = statementAndCommit;
+            last = statements;
         }
         return isPossible;
     }
 
-    /** Like {@link #commitWith}, on a database on which the commit is sent with the check for a rollback. */
-    public boolean commitWithCheck(LastStatement statement) {
-        return rollbackWatch.addToCommit(statement);
+    private boolean maySendCommit() {
+        return !isCommitSent
+                && connection != null
+                && !isInSavepoint()
+                && tracker != null
+                && tracker.isLastBeforeCommit(this);
     }
 
     /**
@@ -373,16 +376,8 @@ public final class ThreadTransaction {
     }
 
     private void verifyAndSend() {
-        Supplier<TransactionState> commitIfIntact = rollbackWatch.checkWithCommit();
-        boolean checksWithCommit = commitIfIntact != null
-                && commitWith(() -> {
-                    TransactionState state = commitIfIntact.get();
-                    // In any other state, the manager's own commit follows
-                    isCommitSent = state == TransactionState.INTACT;
-                    requireCommittable(state);
-                    isCommitSent = true;
-                });
-        if (!checksWithCommit) {
+        Function<List<Sql>, TransactionState> commitIfIntact = maySendCommit() ? rollbackWatch.checkWithCommit() : null;
+        if (commitIfIntact == null) {
             requireCommittable(rollbackWatch.check());
         }
         // An action may add further actions
@@ -392,9 +387,32 @@ public final class ThreadTransaction {
         isVerified = rollbackWatch.isReliable();
         rollbackWatch.beforeCommitIsSent();
         isCommitSent = true;
-        if (pipelinedCommit != null) {
-            pipelinedCommit.run();
+        if (commitIfIntact != null) {
+            TransactionState state = checkWithCommit(commitIfIntact);
+            if (state == TransactionState.INTACT) {
+                return;
+            }
+            // The server has run neither the statements nor the commit
+            isCommitSent = false;
+            requireCommittable(state);
+            isCommitSent = true;
         }
+        LastStatements sent = last;
+        if (sent != null) {
+            sent.wrapper().accept(() -> Objects.requireNonNull(connection).commitWith(sent));
+        }
+    }
+
+    private TransactionState checkWithCommit(Function<List<Sql>, TransactionState> commitIfIntact) {
+        LastStatements sent = last;
+        if (sent == null) {
+            return commitIfIntact.apply(List.of());
+        }
+        // A wrapper that hides a failure has run its statements itself
+        AtomicReference<TransactionState> state = new AtomicReference<>(TransactionState.INTACT);
+        sent.wrapper()
+                .accept(() -> state.set(commitIfIntact.apply(sent.statements().get())));
+        return Objects.requireNonNull(state.get());
     }
 
     private void requireCommittable(TransactionState state) {
@@ -404,7 +422,6 @@ public final class ThreadTransaction {
         if (state == TransactionState.MAY_HAVE_COMMITTED) {
             rowLockChecks.values().forEach(Runnable::run);
         }
-        rollbackWatch.runUnsentStatement();
     }
 
     void markEnded() {

@@ -6,17 +6,18 @@ import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
 import io.coordination.jdbc.internal.dialect.RollbackObserver;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.TransactionState;
-import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -25,6 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -41,7 +43,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class TransactionConnection {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
-    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+    private static final WarningLimit WARNING = new WarningLimit();
 
     private final ConnectionHolder holder;
     private final @Nullable HibernateTransaction hibernate;
@@ -253,7 +255,7 @@ public final class TransactionConnection {
             return new Marker(
                     false, () -> ask(checks.check()), commit == null ? null : last -> ask(commit.apply(last)));
         } catch (SQLException failure) {
-            if (!SqlErrors.isConnectionFailure(failure) && HAS_WARNED.compareAndSet(false, true)) {
+            if (!SqlErrors.isConnectionFailure(failure) && WARNING.once()) {
                 log.warn(
                         "A savepoint could not be set, so the starter cannot notice if the database rolls back this"
                                 + " transaction after a deadlock that the application catches. Let such errors end the"
@@ -268,11 +270,25 @@ public final class TransactionConnection {
         return hasRolledBack || ask(connection -> behavior().isAborted(connection, asksServer));
     }
 
+    /** Sets no timeout, because the application's own commit has none either. */
+    void commitWith(LastStatements last) {
+        List<Sql> statements = last.statements().get();
+        if (!statements.isEmpty()) {
+            Sql joined = last.joinWithCommit().apply(statements);
+            ask(connection -> {
+                try (PreparedStatement statement = connection.prepareStatement(joined.text())) {
+                    new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
+                    return statement.execute();
+                }
+            });
+        }
+    }
+
     private <T> T ask(ConnectionCallback<T> question) {
         try {
             return Objects.requireNonNull(question.doInConnection(get()));
         } catch (SQLException failure) {
-            String task = "Checking the transaction before its commit";
+            String task = "Completing the transaction";
             DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, failure);
             throw translated == null ? new UncategorizedSQLException(task, null, failure) : translated;
         }

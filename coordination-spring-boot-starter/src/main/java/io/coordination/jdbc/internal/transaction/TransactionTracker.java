@@ -24,15 +24,18 @@ public final class TransactionTracker implements TransactionExecutionListener, T
 
     private static final ThreadLocal<Boolean> WATCHES_ALL = ThreadLocal.withInitial(() -> false);
 
-    /** Prepares the transactions that begin on a thread. */
-    public interface BeginListener {
+    /** The part that a feature has in the transactions of a manager. */
+    public interface Participant {
 
         /** An exception rolls the transaction back, and reaches the caller. */
         void afterBegin(ThreadTransaction transaction);
+
+        /** Called before any commit of the manager. An exception prevents it. */
+        default void beforeCommit() {}
     }
 
     private final @Nullable ConfigurableTransactionManager manager;
-    private final List<BeginListener> beginListeners = new CopyOnWriteArrayList<>();
+    private final CopyOnWriteArrayList<Participant> participants = new CopyOnWriteArrayList<>();
 
     /** @param manager null if it is unknown, in which case no statement is sent together with a commit */
     public TransactionTracker(@Nullable ConfigurableTransactionManager manager) {
@@ -66,8 +69,8 @@ public final class TransactionTracker implements TransactionExecutionListener, T
         return () -> WATCHES_ALL.set(previous);
     }
 
-    public void add(BeginListener listener) {
-        beginListeners.add(listener);
+    public void add(Participant participant) {
+        participants.addIfAbsent(participant);
     }
 
     @Override
@@ -98,7 +101,7 @@ public final class TransactionTracker implements TransactionExecutionListener, T
         ThreadTransaction transaction = known == null ? ThreadTransaction.begin(status) : known;
         transaction.tracker = this;
         try {
-            beginListeners.forEach(listener -> listener.afterBegin(transaction));
+            participants.forEach(participant -> participant.afterBegin(transaction));
         } catch (RuntimeException reason) {
             abandon(status, reason);
             transaction.forget();
@@ -131,8 +134,14 @@ public final class TransactionTracker implements TransactionExecutionListener, T
 
     @Override
     public void beforeCommit(TransactionExecution execution) {
-        ThreadTransaction transaction = find(execution);
-        if (transaction != null) {
+        Runnable checks = () -> participants.forEach(Participant::beforeCommit);
+        checks.run();
+        ThreadTransaction transaction = ThreadTransaction.of(execution);
+        if (transaction != null && transaction.flushesInCommit()) {
+            // The flush may wait for row locks
+            transaction.beforeCommit(checks);
+        }
+        if (transaction != null && transaction.tracker == this) {
             transaction.prepareCommit();
         }
     }

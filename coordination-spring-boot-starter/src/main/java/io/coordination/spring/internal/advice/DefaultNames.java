@@ -1,8 +1,8 @@
 package io.coordination.spring.internal.advice;
 
+import io.coordination.annotation.AtomicOperation;
 import io.coordination.spring.internal.annotation.MethodNames;
 import io.coordination.spring.internal.annotation.ProxyMethod;
-import io.coordination.annotation.AtomicOperation;
 import io.coordination.spring.internal.lock.DeclaredLock;
 import io.coordination.spring.internal.lock.LockedMethod;
 import io.coordination.spring.internal.operation.OperationMethod;

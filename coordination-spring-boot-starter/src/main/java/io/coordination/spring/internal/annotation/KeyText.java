@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.annotation;
 
+import io.coordination.runtime.internal.WarningLimit;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Arrays;
 import java.util.Collection;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +35,7 @@ final class KeyText implements TypeConverter {
     private final ExpressionText source;
     private final ConversionService conversionService;
     private final TypeConverter standardConverter = new StandardTypeConverter();
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
 
     KeyText(ExpressionText source, ConversionService conversionService) {
         this.source = source;
@@ -127,7 +127,7 @@ final class KeyText implements TypeConverter {
     }
 
     private void warnOnce(EntityId id, String suggestionFormat) {
-        if (!id.properties().isEmpty() && hasWarned.compareAndSet(false, true)) {
+        if (!id.properties().isEmpty() && warning.once()) {
             String path =
                     suggestionFormat.formatted(source.text(), id.properties().get(0));
             log.warn(

@@ -6,12 +6,12 @@ import io.coordination.cache.internal.PendingUpdate;
 import io.coordination.cache.internal.UnitOfWork;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.WarningLimit;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -40,7 +40,7 @@ final class CacheUpdates {
     /** How long a caller waits for the other instances. After that, its eviction is repeated in the background. */
     private final Duration confirmationWait = Duration.ofMillis(250);
 
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
 
     CacheUpdates(CacheCoordinator coordinator) {
         this.coordinator = coordinator;
@@ -69,7 +69,7 @@ final class CacheUpdates {
         try {
             apply(changes);
         } catch (RuntimeException failure) {
-            log.atLevel(hasWarned.getAndSet(true) ? Level.DEBUG : Level.WARN)
+            log.atLevel(warning.once() ? Level.WARN : Level.DEBUG)
                     .setCause(failure)
                     .log(
                             "A cache has not stored a value, so the value will be loaded again. Further failures are logged at the level DEBUG, and counted as discarded loads.");

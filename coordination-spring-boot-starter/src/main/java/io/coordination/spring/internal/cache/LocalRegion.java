@@ -4,13 +4,13 @@ import io.coordination.cache.internal.CacheCounts;
 import io.coordination.cache.internal.CacheRegion;
 import io.coordination.cache.internal.ClearReason;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.spring.internal.cache.CacheStorage.Slot;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +39,8 @@ final class LocalRegion implements CacheRegion {
     private final Map<Long, List<Object>> index = new ConcurrentHashMap<>();
     private final AtomicLong additionsUntilPruning = new AtomicLong(MIN_PRUNED_SIZE);
     private final Set<Long> structures = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean hasWarnedOfUnsupportedKey = new AtomicBoolean();
-    private final AtomicBoolean hasWarnedOfWrongType = new AtomicBoolean();
+    private final WarningLimit keyWarning = new WarningLimit();
+    private final WarningLimit typeWarning = new WarningLimit();
     private volatile boolean isUsed;
 
     LocalRegion(String name, LocalProvider provider, WeakReference<Object> nativeCache, CacheCounts counts) {
@@ -166,7 +166,7 @@ final class LocalRegion implements CacheRegion {
 
         @Override
         public void remove() {
-            if (unsupportedType != null && !region.hasWarnedOfUnsupportedKey.getAndSet(true)) {
+            if (unsupportedType != null && region.keyWarning.once()) {
                 log.warn(
                         "An eviction from the cache \"{}\" clears the whole cache on the other instances, because they cannot compare a key that contains {}. Build the key from ids, text, numbers, enums, times or records, as in key = \"#product.id\".",
                         region.name,
@@ -178,7 +178,7 @@ final class LocalRegion implements CacheRegion {
                 // The intended entry is unknown, and a retry would fail again
                 region.clear();
                 region.counts.clears(ClearReason.UNSUPPORTED_KEY).increment();
-                if (!region.hasWarnedOfWrongType.getAndSet(true)) {
+                if (region.typeWarning.once()) {
                     log.warn(
                             "An eviction from the cache \"{}\" clears the whole cache on this instance, because it accepts no {} as a key. Use the same key as in @Cacheable.",
                             region.name,

@@ -2,10 +2,10 @@ package io.coordination.spring.internal.cache;
 
 import io.coordination.cache.internal.CacheSlot;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 
 /** Remembers the misses of each thread, because its {@code Cache.put} may carry a value that it has loaded since. */
@@ -25,7 +25,7 @@ final class RecentMisses {
         long lastOlder;
     }
 
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
     private final ThreadLocal<OfThread> misses = ThreadLocal.withInitial(OfThread::new);
 
     void add(CacheSlot slot, long time) {
@@ -53,7 +53,7 @@ final class RecentMisses {
     }
 
     void warnIfMissed(CacheSlot slot, String cache) {
-        if (misses.get().times.containsKey(idOf(slot)) && !hasWarned.getAndSet(true)) {
+        if (misses.get().times.containsKey(idOf(slot)) && warning.once()) {
             log.warn(
                     "A put into the cache \"{}\" follows a miss. It may announce changed data, so it evicts the key on the other instances. If it only fills the cache, use @Cacheable, get(key, loader) or putIfAbsent, which evict nothing. This is logged once.",
                     cache);

@@ -6,6 +6,7 @@ import io.coordination.cache.internal.UnitOfWork;
 import io.coordination.cache.internal.UnitOfWork.Outcome;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.spring.internal.cache.CacheTransactions.Failures;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.util.ClassUtils;
 
 /** Gives each transaction of a thread a {@link UnitOfWork}. Thread-safe. */
-final class ThreadTransactions implements CacheTransactions, TransactionTracker.BeginListener {
+final class ThreadTransactions implements CacheTransactions, TransactionTracker.Participant {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.cache");
     private static final boolean HAS_JPA = Stream.of(
@@ -29,7 +30,7 @@ final class ThreadTransactions implements CacheTransactions, TransactionTracker.
     private final CacheUpdates updates;
     private final @Nullable ReactiveTransactions reactive;
     private final ThreadLocal<Failures> failures = ThreadLocal.withInitial(() -> Failures.NONE);
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
 
     ThreadTransactions(CacheUpdates updates, @Nullable ReactiveTransactions reactive) {
         this.updates = updates;
@@ -58,7 +59,7 @@ final class ThreadTransactions implements CacheTransactions, TransactionTracker.
 
     private UnitOfWork unitOf(ThreadTransaction transaction) {
         return transaction.attribute(this, running -> {
-            if (running.isOpen() && !hasWarned.getAndSet(true)) {
+            if (running.isOpen() && warning.once()) {
                 log.warn(
                         "A transaction caches no values, because the age of its snapshot is unknown. Declare its transaction manager as a bean. This is logged once.");
             }

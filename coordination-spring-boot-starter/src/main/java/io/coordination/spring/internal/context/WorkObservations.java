@@ -2,6 +2,7 @@ package io.coordination.spring.internal.context;
 
 import io.coordination.lock.internal.WaitTracer;
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.work.internal.CallerContext;
 import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.WorkContext;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class WorkObservations implements WorkContext, WaitTracer, SmartIni
     private final LimitedNames listeners = new LimitedNames("listener");
     private final LimitedNames operations = new LimitedNames("operation");
     private final LimitedNames locks = new LimitedNames("lock");
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarningLimit warning = new WarningLimit();
 
     /** Looked up after all singletons, because its handlers may depend on the starter's beans. */
     private volatile ObservationRegistry registry = ObservationRegistry.NOOP;
@@ -170,7 +170,7 @@ public final class WorkObservations implements WorkContext, WaitTracer, SmartIni
             try {
                 result = result.withOptional(Collections.singletonMap(name, trace.get(name)));
             } catch (IllegalArgumentException refused) {
-                if (hasWarned.compareAndSet(false, true)) {
+                if (warning.once()) {
                     log.warn("The header {} of a trace is left out. {}", LogText.of(name), refused.getMessage());
                 }
             }

@@ -3,10 +3,12 @@ package io.coordination.spring.internal.fence;
 import io.coordination.jdbc.internal.fence.TokenRaiser;
 import io.coordination.jdbc.internal.fence.TransactionFence;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.lock.Lease;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.FencingListener;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +24,10 @@ import org.slf4j.Logger;
 import org.springframework.beans.BeansException;
 
 /** Fences each transaction that begins under a fenced lease, or in which such a lease is acquired. Thread-safe. */
-public final class TransactionFences implements FencingListener, TransactionFence.Problems {
+public final class TransactionFences
+        implements FencingListener, TransactionTracker.Participant, TransactionFence.Problems {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
-    private static final int MAX_WARNINGS = 1_000;
 
     /** Without a limit, a bulk job that begins a transaction for each of its locks would take quadratic time. */
     private static final int MAX_RETAINED_LEASES = 10;
@@ -43,7 +45,7 @@ public final class TransactionFences implements FencingListener, TransactionFenc
     private final Supplier<TokenRaiser> lookup;
     private final Consumer<Lease> retainer;
     private final boolean isDefault;
-    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+    private final WarningLimit warnings = new WarningLimit();
 
     /** The locks for which an annotation switches fencing off. */
     final Set<String> unfencedNames = ConcurrentHashMap.newKeySet();
@@ -84,7 +86,8 @@ public final class TransactionFences implements FencingListener, TransactionFenc
         return transaction.attribute(Use.class, unused -> new AtomicReference<>(Use.FROM_CODE));
     }
 
-    void afterBegin(ThreadTransaction transaction) {
+    @Override
+    public void afterBegin(ThreadTransaction transaction) {
         List<FenceableLease> leases = threadLeases().map(ThreadLeases::list).orElse(List.of());
         List<FenceableLease> retained = leases.size() <= MAX_RETAINED_LEASES
                 ? List.of()
@@ -211,7 +214,7 @@ public final class TransactionFences implements FencingListener, TransactionFenc
     }
 
     private void warnOnce(Lease lease, String problem) {
-        if (warnings.size() < MAX_WARNINGS && warnings.add(lease.resource().name() + problem)) {
+        if (warnings.once(lease.resource().name() + problem)) {
             log.warn("The lock {} {} This is logged once.", lease.resource().name(), problem);
         }
     }

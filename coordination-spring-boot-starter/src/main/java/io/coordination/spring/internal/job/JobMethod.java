@@ -1,20 +1,20 @@
 package io.coordination.spring.internal.job;
 
-import io.coordination.spring.internal.lock.LockedMethod;
-import io.coordination.spring.internal.lock.DeclaredLock;
 import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobNotStartedException;
 import io.coordination.job.JobSettings;
 import io.coordination.job.JobTick;
+import io.coordination.spring.internal.annotation.AnnotationAttributes;
+import io.coordination.spring.internal.annotation.ExplicitAttributesReader;
+import io.coordination.spring.internal.annotation.MethodCall;
+import io.coordination.spring.internal.annotation.MethodNames;
+import io.coordination.spring.internal.lock.DeclaredLock;
+import io.coordination.spring.internal.lock.LockedMethod;
 import io.coordination.spring.job.JobFinder;
 import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.job.ScheduledMethod;
-import io.coordination.spring.internal.annotation.MethodCall;
-import io.coordination.spring.internal.annotation.AnnotationAttributes;
-import io.coordination.spring.internal.annotation.ExplicitAttributesReader;
-import io.coordination.spring.internal.annotation.MethodNames;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;

@@ -1,9 +1,8 @@
 package io.coordination.spring.internal.job;
 
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 
 /**
@@ -13,7 +12,6 @@ import org.slf4j.Logger;
 public final class LockOnlyWarning {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
-    private static final int MAX_LOCKS = 100;
 
     private static final List<String> SCHEDULER_FRAMES = List.of(
             "org.springframework.scheduling.support.",
@@ -24,10 +22,10 @@ public final class LockOnlyWarning {
     private static final List<String> COORDINATED_FRAMES =
             List.of("io.coordination.spring.job.ScheduledCalls.run", "io.coordination.election.");
 
-    private final Set<String> warnedLocks = ConcurrentHashMap.newKeySet();
+    private final WarningLimit warnings = new WarningLimit();
 
     public void check(String lock, String remedy) {
-        if (warnedLocks.size() < MAX_LOCKS && !warnedLocks.contains(lock) && isPlainTask() && warnedLocks.add(lock)) {
+        if (warnings.isUnused(lock) && isPlainTask() && warnings.once(lock)) {
             log.warn(
                     "A scheduled task takes the lock \"{}\", but is not a job. The lock keeps its runs apart, but each"
                             + " instance may run it for the same tick, and it has no history. {}",

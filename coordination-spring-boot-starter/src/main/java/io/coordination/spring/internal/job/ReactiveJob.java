@@ -1,9 +1,9 @@
 package io.coordination.spring.internal.job;
 
 import io.coordination.job.JobTick;
-import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.annotation.ReturnType;
+import io.coordination.spring.job.ScheduledCall;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -3,8 +3,7 @@ package io.coordination.spring.internal.jpa;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import io.coordination.runtime.internal.WarningLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +14,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class StaleReadWarnings {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
-    private static final int MAX_WARNINGS = 1_000;
 
-    private final Set<WarningKey> loggedKeys = ConcurrentHashMap.newKeySet();
+    private final WarningLimit warnings = new WarningLimit();
 
     private record WarningKey(StaleRead kind, LockingMethod method) {}
 
@@ -33,11 +31,11 @@ public final class StaleReadWarnings {
 
     void report(StaleRead kind, Lease lease, Object detail, @Nullable Throwable cause) {
         WarningKey key = new WarningKey(kind, LockingMethod.current());
-        if (loggedKeys.contains(key)) {
+        if (!warnings.isUnused(key)) {
             return;
         }
         Runnable warning = () -> {
-            if (loggedKeys.size() < MAX_WARNINGS && loggedKeys.add(key)) {
+            if (warnings.once(key)) {
                 log.warn(
                         "{} may read stale data under the lock {}. {} This is logged once for each method.",
                         key.method().name(),

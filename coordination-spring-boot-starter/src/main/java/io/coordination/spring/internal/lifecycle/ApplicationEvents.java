@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.lifecycle;
 
-import io.coordination.spring.internal.election.LeadershipEvents;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.MessageObserver.MemberLeft;
@@ -18,6 +17,7 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.event.OperationsStalled;
 import io.coordination.spring.event.RollbackFailed;
 import io.coordination.spring.event.StateChanged;
+import io.coordination.spring.internal.election.LeadershipEvents;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateObserver;
 import io.coordination.state.TransitionRecord;

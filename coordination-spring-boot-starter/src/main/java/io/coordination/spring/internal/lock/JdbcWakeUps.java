@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.lock;
 
-import io.coordination.spring.internal.store.DataSources;
 import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.jdbc.PostgresWakeUps;
@@ -10,6 +9,7 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.WakeUps;
 import io.coordination.spring.internal.link.LocalInstance;
+import io.coordination.spring.internal.store.DataSources;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,12 +1,12 @@
 package io.coordination.spring.internal.lock;
 
-import io.coordination.spring.internal.store.StoreSwitch;
-import io.coordination.spring.internal.store.DataSources;
 import io.coordination.jdbc.DedicatedConnections;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.internal.store.DataSources;
+import io.coordination.spring.internal.store.StoreSwitch;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

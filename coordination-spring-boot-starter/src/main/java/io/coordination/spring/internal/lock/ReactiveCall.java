@@ -1,10 +1,10 @@
 package io.coordination.spring.internal.lock;
 
-import io.coordination.spring.internal.annotation.Publishers;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.spring.internal.annotation.MethodCall;
+import io.coordination.spring.internal.annotation.Publishers;
 import io.coordination.spring.internal.annotation.ReturnType;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.ProxyMethodInvocation;

@@ -4,6 +4,8 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -16,12 +18,14 @@ public final class ThreadBoundTransaction implements RunningTransaction {
 
     @Override
     public boolean adopt(Lease lease) {
-        if (ThreadTransaction.current() == null) {
+        ThreadTransaction transaction = ThreadTransaction.current();
+        if (transaction == null) {
             return false;
         }
         LeaseFrame frame = enter(lease);
-        TransactionSynchronizationManager.registerSynchronization(
-                new ReleaseSynchronization(lease, frame, TransactionLeases.register(lease)));
+        TransactionLeases all = transaction.attribute(TransactionLeases.class, unused -> new TransactionLeases());
+        all.leases.add(lease);
+        TransactionSynchronizationManager.registerSynchronization(new ReleaseSynchronization(lease, frame, all));
         log.debug(
                 "The lock {} was acquired inside the transaction {} and is held until that transaction completes",
                 lease.resource(),
@@ -56,6 +60,26 @@ public final class ThreadBoundTransaction implements RunningTransaction {
                 }
             } finally {
                 transactionLeases.close(lease);
+            }
+        }
+    }
+
+    /** The leases of one transaction. All are closed before waiting for the store, so that their releases share one call. */
+    private static final class TransactionLeases {
+
+        private final List<Lease> leases = new ArrayList<>();
+
+        private int closedCount;
+
+        /** Closes a lease. After the last lease, waits until the store has released all of them or a release has failed. */
+        void close(Lease lease) {
+            lease.close();
+            if (++closedCount == leases.size()) {
+                for (Lease closedLease : leases) {
+                    if (!closedLease.closeAndWait()) {
+                        return;
+                    }
+                }
             }
         }
     }

@@ -2,9 +2,9 @@ package io.coordination.spring.internal.message;
 
 import io.coordination.causal.MessageHandler;
 import io.coordination.causal.ReceivedMessage;
-import io.coordination.spring.method.BlockingCoroutine;
 import io.coordination.spring.internal.annotation.ProxyMethod;
 import io.coordination.spring.internal.annotation.Signatures;
+import io.coordination.spring.method.BlockingCoroutine;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;

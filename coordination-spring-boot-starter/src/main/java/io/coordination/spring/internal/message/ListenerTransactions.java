@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.message;
 
-import io.coordination.spring.internal.transaction.DeclaredTransactions;
 import io.coordination.ContextPropagator;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.MessageHandler;
@@ -9,6 +8,7 @@ import io.coordination.durable.OncePerApplication;
 import io.coordination.jdbc.JdbcInbox;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.internal.transaction.ListenerTransaction;
+import io.coordination.spring.internal.transaction.DeclaredTransactions;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceException;
 import java.lang.reflect.Method;

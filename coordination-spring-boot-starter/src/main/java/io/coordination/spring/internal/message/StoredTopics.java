@@ -2,6 +2,7 @@ package io.coordination.spring.internal.message;
 
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.Collections;
@@ -42,7 +43,7 @@ public final class StoredTopics {
     private final Supplier<Set<String>> query;
     private final TimeSource time;
     private final Executor workers = Workers.onDemand("coordination-topics");
-    private final Set<String> reportedTopics = ConcurrentHashMap.newKeySet();
+    private final WarningLimit warnings = new WarningLimit();
     private final AtomicReference<@Nullable Read> lastRead = new AtomicReference<>();
     private final Set<String> followedTopics = ConcurrentHashMap.newKeySet();
     private volatile Set<String> topics = Set.of();
@@ -107,7 +108,7 @@ public final class StoredTopics {
     }
 
     private void warnOnce(String topic) {
-        if (topics.contains(topic) && reportedTopics.add(topic)) {
+        if (topics.contains(topic) && warnings.once(topic)) {
             log.warn(
                     "The topic \"{}\" is durable on other instances, but not on this one. Its messages from this"
                             + " instance are lost while no listener runs, and may be handled although their transaction"

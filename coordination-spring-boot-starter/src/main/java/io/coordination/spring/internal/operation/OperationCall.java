@@ -2,10 +2,10 @@ package io.coordination.spring.internal.operation;
 
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.operation.OperationContext;
-import io.coordination.spring.method.CallInterruptedException;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.lock.LockedMethod;
 import io.coordination.spring.internal.lock.RunningTransaction;
+import io.coordination.spring.method.CallInterruptedException;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;

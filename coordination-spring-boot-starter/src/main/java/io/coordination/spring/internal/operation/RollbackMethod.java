@@ -1,12 +1,12 @@
 package io.coordination.spring.internal.operation;
 
 import io.coordination.operation.RollbackContext;
-import io.coordination.spring.method.BlockingCoroutine;
 import io.coordination.spring.internal.annotation.MethodNames;
 import io.coordination.spring.internal.annotation.ProxyMethod;
+import io.coordination.spring.internal.annotation.Publishers;
 import io.coordination.spring.internal.annotation.ReturnType;
 import io.coordination.spring.internal.annotation.Signatures;
-import io.coordination.spring.internal.annotation.Publishers;
+import io.coordination.spring.method.BlockingCoroutine;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.spring.internal.annotation.Publishers;
-import io.coordination.spring.internal.lock.LeaseContext;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseState;
@@ -11,6 +9,8 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationHandle;
+import io.coordination.spring.internal.annotation.Publishers;
+import io.coordination.spring.internal.lock.LeaseContext;
 import io.coordination.spring.internal.lock.LockedMethod;
 import io.coordination.spring.internal.lock.OuterTransaction;
 import java.util.ArrayDeque;

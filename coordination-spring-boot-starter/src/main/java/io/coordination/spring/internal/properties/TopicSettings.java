@@ -1,6 +1,7 @@
 package io.coordination.spring.internal.properties;
 
 import io.coordination.causal.Subscriber;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.spring.autoconfigure.MessageProperties;
 import io.coordination.spring.autoconfigure.MessageProperties.Topic;
 import io.coordination.spring.settings.VariableNames;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,7 @@ public final class TopicSettings {
     private final EnvironmentVariables variables;
     private final VariableNames variableNames;
     private final Environment environment;
-    private final Set<String> warnedEntries = ConcurrentHashMap.newKeySet();
+    private final WarningLimit warnings = new WarningLimit();
 
     public TopicSettings(MessageProperties properties, Environment environment) {
         topics = properties.topics();
@@ -70,7 +70,7 @@ public final class TopicSettings {
         if (entry.equals(topic) || !durableTopics.contains(entry)) {
             return entry;
         }
-        if (warnedEntries.add(entry)) {
+        if (warnings.once(entry)) {
             log.warn(
                     "Messages of the topic \"{}\" are not durable: an environment variable makes \"{}\" durable instead.{}",
                     topic,

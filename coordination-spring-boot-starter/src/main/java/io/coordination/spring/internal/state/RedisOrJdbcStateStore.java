@@ -1,7 +1,7 @@
 package io.coordination.spring.internal.state;
 
-import io.coordination.spring.internal.store.DataSources;
 import io.coordination.redis.RedisStateStore;
+import io.coordination.spring.internal.store.DataSources;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package io.coordination.spring.internal.state;
 
-import io.coordination.spring.internal.store.DataSources;
 import io.coordination.jdbc.JdbcStateStore;
 import io.coordination.jdbc.StateTable;
 import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.spring.internal.store.DataSources;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.sql.DataSource;

@@ -90,14 +90,12 @@ public final class DataSources implements AutoCloseable {
     }
 
     /** Returns the application's data source if it differs from the lock data source, otherwise null. */
-    public @Nullable
-    DataSource applicationDataSource() {
+    public @Nullable DataSource applicationDataSource() {
         DataSource dataSource = uniqueDataSource();
         return dataSource == lockDataSource() ? null : dataSource;
     }
 
-    public @Nullable
-    DataSource uniqueDataSource() {
+    public @Nullable DataSource uniqueDataSource() {
         return beans.getBeanProvider(DataSource.class).getIfUnique();
     }
 

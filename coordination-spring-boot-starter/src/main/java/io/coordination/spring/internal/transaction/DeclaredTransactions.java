@@ -30,8 +30,7 @@ public record DeclaredTransactions(ListableBeanFactory beans) {
     }
 
     /** @throws org.springframework.beans.factory.NoSuchBeanDefinitionException if there is no such manager */
-    public @Nullable
-    TransactionManager findManager(TransactionAttribute attribute, Class<?> targetClass) {
+    public @Nullable TransactionManager findManager(TransactionAttribute attribute, Class<?> targetClass) {
         var resolver = new TransactionAspectSupport() {
             @Nullable
             TransactionManager resolve() {

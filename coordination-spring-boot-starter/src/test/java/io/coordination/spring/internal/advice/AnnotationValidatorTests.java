@@ -1,14 +1,14 @@
 package io.coordination.spring.internal.advice;
 
-import io.coordination.spring.internal.lock.LockContext;
-import io.coordination.spring.method.InvalidAnnotationException;
-import io.coordination.spring.method.LockNameListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.OnLost;
+import io.coordination.spring.internal.lock.LockContext;
+import io.coordination.spring.method.InvalidAnnotationException;
+import io.coordination.spring.method.LockNameListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

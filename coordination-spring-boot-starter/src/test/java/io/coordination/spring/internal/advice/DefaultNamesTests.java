@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.advice;
 
-import io.coordination.spring.internal.lock.LockContext;
-import io.coordination.spring.method.InvalidAnnotationException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.AtomicOperation;
@@ -10,6 +8,8 @@ import io.coordination.annotation.WhenBusy;
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
+import io.coordination.spring.internal.lock.LockContext;
+import io.coordination.spring.method.InvalidAnnotationException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.stream.Stream;

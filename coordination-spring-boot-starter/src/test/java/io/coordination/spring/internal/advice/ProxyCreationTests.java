@@ -1,13 +1,13 @@
 package io.coordination.spring.internal.advice;
 
-import io.coordination.spring.internal.lock.LockContext;
-import io.coordination.spring.internal.operation.OperationContexts;
-import io.coordination.spring.internal.operation.SynchronousOperationTests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
+import io.coordination.spring.internal.lock.LockContext;
+import io.coordination.spring.internal.operation.OperationContexts;
+import io.coordination.spring.internal.operation.SynchronousOperationTests;
 import io.micrometer.context.ContextRegistry;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;

@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.advice;
 
-import io.coordination.spring.internal.lock.LockContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +15,7 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.autoconfigure.CoordinationElectionAutoConfiguration;
 import io.coordination.spring.autoconfigure.CoordinationMessagesAutoConfiguration;
 import io.coordination.spring.autoconfigure.CoordinationOperationsAutoConfiguration;
+import io.coordination.spring.internal.lock.LockContext;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.advice;
 
-import io.coordination.spring.internal.lifecycle.Applications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.AtomicOperation;
@@ -11,6 +10,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.adapter.CoordinationLockProvider;
 import io.coordination.spring.autoconfigure.internal.startup.SpringVersions;
 import io.coordination.spring.internal.fence.MethodFencing;
+import io.coordination.spring.internal.lifecycle.Applications;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

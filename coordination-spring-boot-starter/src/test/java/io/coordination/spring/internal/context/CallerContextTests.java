@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.context;
 
-import io.coordination.spring.internal.message.Deployments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import io.coordination.operation.Operation;
 import io.coordination.operation.OperationExecutorBuilder;
 import io.coordination.operation.OperationHandle;
 import io.coordination.operation.WhenDuplicate;
+import io.coordination.spring.internal.message.Deployments;
 import io.coordination.spring.internal.message.Deployments.Instance;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateDefinition;

@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.context;
 
-import io.coordination.spring.internal.message.Deployments;
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +16,7 @@ import io.coordination.jdbc.MySql;
 import io.coordination.jdbc.Postgres;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.operation.RollbackContext;
+import io.coordination.spring.internal.message.Deployments;
 import io.coordination.spring.internal.message.Deployments.Calls;
 import io.coordination.spring.internal.message.Deployments.Instance;
 import io.coordination.state.SharedStates;

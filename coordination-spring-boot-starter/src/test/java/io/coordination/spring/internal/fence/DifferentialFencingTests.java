@@ -1,8 +1,5 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.ObservedDataSource;
-import io.coordination.spring.internal.transaction.Shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -11,6 +8,9 @@ import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.internal.fence.LockedProgram.Step;
 import io.coordination.spring.internal.fence.ProgramRun.Locking;
+import io.coordination.spring.internal.transaction.ObservedDataSource;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.ObservedDataSource;
-import io.coordination.spring.internal.transaction.Shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -19,6 +16,9 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.redis.RealRedis;
 import io.coordination.spring.internal.transaction.Entities.Account;
+import io.coordination.spring.internal.transaction.ObservedDataSource;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +14,8 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.adapter.CoordinationLockProvider;
 import io.coordination.spring.adapter.LeaseLockRegistry;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import jakarta.servlet.ServletRequestEvent;
 import java.time.Duration;

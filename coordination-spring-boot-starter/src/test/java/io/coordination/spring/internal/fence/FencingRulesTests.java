@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -19,6 +17,8 @@ import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.actuate.LockTotals;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,8 +1,5 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.ObservedDataSource;
-import io.coordination.spring.internal.transaction.Shop;
 import static io.coordination.spring.TestEnvironment.V1;
 import static io.coordination.spring.internal.fence.FencingRulesTests.deposit;
 import static io.coordination.spring.internal.fence.FencingRulesTests.fencedNames;
@@ -23,6 +20,9 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.internal.fence.FencingRulesTests.Accounts;
+import io.coordination.spring.internal.transaction.ObservedDataSource;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.sql.SQLException;
 import java.util.List;

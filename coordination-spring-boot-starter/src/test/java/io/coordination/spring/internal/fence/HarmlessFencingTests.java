@@ -1,8 +1,5 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.ObservedDataSource;
-import io.coordination.spring.internal.transaction.Shop;
 import static io.coordination.spring.internal.fence.ProgramRun.onOtherThread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -19,11 +16,14 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
-import io.coordination.spring.internal.web.ServletRefusals;
+import io.coordination.spring.internal.fence.FencingRulesTests.Accounts;
 import io.coordination.spring.internal.transaction.Entities.Account;
 import io.coordination.spring.internal.transaction.Entities.Card;
-import io.coordination.spring.internal.fence.FencingRulesTests.Accounts;
+import io.coordination.spring.internal.transaction.ObservedDataSource;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
+import io.coordination.spring.internal.web.ServletRefusals;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.lock.DistributedLockManager;
@@ -9,11 +7,13 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.Workers;
-import io.coordination.spring.internal.transaction.Entities.Account;
 import io.coordination.spring.internal.fence.LockedProgram.Action;
 import io.coordination.spring.internal.fence.LockedProgram.Locked;
 import io.coordination.spring.internal.fence.LockedProgram.Step;
 import io.coordination.spring.internal.fence.LockedProgram.Transaction;
+import io.coordination.spring.internal.transaction.Entities.Account;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,20 +1,20 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.spring.internal.transaction.PausingSockets;
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.jdbc.StoreSource;
 import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.fence.FenceDialect;
 import io.coordination.jdbc.internal.schema.TableFormat;
-import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.Resource;
+import io.coordination.spring.internal.transaction.PausingSockets;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.sql.Connection;
 import java.sql.SQLException;

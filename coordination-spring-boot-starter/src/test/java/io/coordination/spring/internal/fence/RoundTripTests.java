@@ -1,12 +1,12 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.WithLock;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.io.IOException;
 import java.util.List;

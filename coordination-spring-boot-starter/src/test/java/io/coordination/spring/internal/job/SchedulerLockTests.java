@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.job;
 
-import io.coordination.spring.internal.lock.LockContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.SchedulerLock;
@@ -8,6 +7,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.spring.internal.lock.LockContext;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.jpa;
 
-import io.coordination.spring.fresh.FreshDataAutoConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +13,7 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.spring.adapter.CoordinationLockProvider;
 import io.coordination.spring.adapter.CoordinationLockRegistry;
+import io.coordination.spring.fresh.FreshDataAutoConfiguration;
 import io.coordination.spring.internal.jpa.Model.Wallet;
 import java.time.Duration;
 import java.time.Instant;

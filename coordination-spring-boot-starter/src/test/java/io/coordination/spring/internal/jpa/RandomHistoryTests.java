@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.jpa;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
@@ -10,6 +8,8 @@ import io.coordination.jdbc.StoreSource;
 import io.coordination.spring.internal.transaction.Entities.Account;
 import io.coordination.spring.internal.transaction.Entities.Card;
 import io.coordination.spring.internal.transaction.Entities.Counters;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import jakarta.persistence.FlushModeType;
 import java.util.HashMap;

@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.jpa;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -11,6 +9,8 @@ import io.coordination.jdbc.StoreSource;
 import io.coordination.spring.internal.transaction.Entities.Account;
 import io.coordination.spring.internal.transaction.Entities.Card;
 import io.coordination.spring.internal.transaction.Entities.Report;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.lock;
 
-import io.coordination.spring.internal.operation.OperationContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,6 +22,7 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.spring.autoconfigure.JdbcFencingAutoConfiguration;
+import io.coordination.spring.internal.operation.OperationContexts;
 import io.coordination.test.FaultyStore;
 import java.time.Duration;
 import java.util.List;

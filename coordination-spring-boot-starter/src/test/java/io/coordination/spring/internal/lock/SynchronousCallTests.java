@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.lock;
 
-import io.coordination.spring.method.CallInterruptedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.OnLost;
 import io.coordination.lock.Resource;
+import io.coordination.spring.method.CallInterruptedException;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

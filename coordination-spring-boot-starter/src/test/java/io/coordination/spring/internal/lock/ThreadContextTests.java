@@ -1,11 +1,11 @@
 package io.coordination.spring.internal.lock;
 
-import io.coordination.spring.internal.operation.OperationContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.operation.OperationTimeoutException;
+import io.coordination.spring.internal.operation.OperationContexts;
 import io.coordination.test.VirtualTime;
 import io.micrometer.context.ContextRegistry;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.coordination.spring.internal.message;
 
-import io.coordination.spring.internal.lock.LockContext;
 import io.coordination.spring.autoconfigure.CoordinationMessagesAutoConfiguration;
 import io.coordination.spring.autoconfigure.JdbcInboxAutoConfiguration;
+import io.coordination.spring.internal.lock.LockContext;
 import io.coordination.spring.message.FakeSynchronizer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;

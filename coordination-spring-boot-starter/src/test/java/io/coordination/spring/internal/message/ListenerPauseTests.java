@@ -1,13 +1,13 @@
 package io.coordination.spring.internal.message;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Pause;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.durable.DurableListeners;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,13 +1,13 @@
 package io.coordination.spring.internal.message;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.io.IOException;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.coordination.spring.internal.message;
 
-import io.coordination.spring.internal.lock.LockContext;
-import io.coordination.spring.method.InvalidAnnotationException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.WithLock;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
+import io.coordination.spring.internal.lock.LockContext;
+import io.coordination.spring.method.InvalidAnnotationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
 package io.coordination.spring.internal.message;
 
-import io.coordination.spring.internal.lifecycle.Applications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Subscriber;
 import io.coordination.jdbc.StoreBackedInstances;
+import io.coordination.spring.internal.lifecycle.Applications;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.assertj.core.api.InstanceOfAssertFactories;

@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.spring.internal.message.Deployments;
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.journal.DurableOperationException;
 import io.coordination.journal.StuckOperation;
+import io.coordination.spring.internal.message.Deployments;
 import io.coordination.spring.internal.message.Deployments.Calls;
 import io.coordination.spring.internal.message.Deployments.Instance;
 import java.util.Arrays;

@@ -1,14 +1,13 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.journal.Journal;
-import io.coordination.journal.DurableOperationBuilder;
-import io.coordination.journal.DurableOperation;
-import io.coordination.journal.StuckOperation;
-import io.coordination.journal.DurableOperationException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.coordination.journal.DurableOperation;
+import io.coordination.journal.DurableOperationBuilder;
 import io.coordination.journal.DurableOperationException.Reason;
+import io.coordination.journal.Journal;
+import io.coordination.journal.StuckOperation;
 import io.coordination.spring.internal.operation.Script.RollbackCall;
 import io.coordination.spring.internal.operation.Shop.Order;
 import io.coordination.spring.internal.operation.Shop.Receipt;

@@ -1,12 +1,12 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.spring.method.InvalidAnnotationException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.spring.autoconfigure.DurableOperationsAutoConfiguration;
+import io.coordination.spring.method.InvalidAnnotationException;
 import java.io.InputStream;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

@@ -1,15 +1,14 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.journal.DurableOperationException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.coordination.journal.DurableOperationException.Reason;
+import io.coordination.lock.Resource;
+import io.coordination.operation.BodyOutcome;
 import io.coordination.spring.internal.operation.Script.Gate;
 import io.coordination.spring.internal.operation.Script.RollbackCall;
 import io.coordination.spring.internal.operation.Shop.Order;
-import io.coordination.lock.Resource;
-import io.coordination.operation.BodyOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

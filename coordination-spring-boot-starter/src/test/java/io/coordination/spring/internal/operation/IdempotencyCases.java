@@ -1,13 +1,13 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.journal.DurableOperationException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coordination.journal.DurableOperationException;
 import io.coordination.journal.DurableOperationException.Reason;
+import io.coordination.operation.OperationRejectedException;
 import io.coordination.spring.internal.operation.Shop.Order;
 import io.coordination.spring.internal.operation.Shop.Receipt;
-import io.coordination.operation.OperationRejectedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,19 +1,19 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.journal.DurableOperationException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coordination.journal.DurableOperationException;
 import io.coordination.journal.DurableOperationException.Reason;
-import io.coordination.spring.internal.operation.Script.Gate;
-import io.coordination.spring.internal.operation.Shop.Order;
-import io.coordination.spring.internal.operation.Shop.Receipt;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.redis.RealRedis;
+import io.coordination.spring.internal.operation.Script.Gate;
+import io.coordination.spring.internal.operation.Shop.Order;
+import io.coordination.spring.internal.operation.Shop.Receipt;
 import io.coordination.test.network.Wire;
 import java.util.List;
 import java.util.concurrent.Callable;

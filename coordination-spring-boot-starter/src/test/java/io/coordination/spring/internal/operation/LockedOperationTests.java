@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.spring.internal.lock.OffsetTimeSource;
-import io.coordination.spring.method.CallInterruptedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,6 +14,8 @@ import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.RollbackContext;
+import io.coordination.spring.internal.lock.OffsetTimeSource;
+import io.coordination.spring.method.CallInterruptedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

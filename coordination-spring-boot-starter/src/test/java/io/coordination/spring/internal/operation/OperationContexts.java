@@ -1,7 +1,7 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.spring.internal.lock.LockContext;
 import io.coordination.spring.autoconfigure.CoordinationOperationsAutoConfiguration;
+import io.coordination.spring.internal.lock.LockContext;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

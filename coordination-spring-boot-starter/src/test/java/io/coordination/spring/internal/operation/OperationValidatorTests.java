@@ -1,8 +1,5 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.spring.internal.lock.LockContext;
-import io.coordination.spring.internal.advice.AnnotationValidatorTests;
-import io.coordination.spring.method.InvalidAnnotationException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.AtomicOperation;
@@ -11,6 +8,9 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Priority;
 import io.coordination.operation.RollbackContext;
 import io.coordination.operation.WhenDuplicate;
+import io.coordination.spring.internal.advice.AnnotationValidatorTests;
+import io.coordination.spring.internal.lock.LockContext;
+import io.coordination.spring.method.InvalidAnnotationException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

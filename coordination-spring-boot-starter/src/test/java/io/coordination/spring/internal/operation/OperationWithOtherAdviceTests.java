@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.spring.internal.lock.TransactionTests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationRejectedException;
+import io.coordination.spring.internal.lock.TransactionTests;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

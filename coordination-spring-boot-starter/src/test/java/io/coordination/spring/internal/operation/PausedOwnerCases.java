@@ -1,11 +1,10 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.journal.Journal;
-import io.coordination.journal.StuckOperation;
-import io.coordination.journal.DurableOperationException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.journal.DurableOperationException.Reason;
+import io.coordination.journal.Journal;
+import io.coordination.journal.StuckOperation;
 import io.coordination.spring.internal.operation.Script.Gate;
 import io.coordination.spring.internal.operation.Script.RollbackCall;
 import io.coordination.spring.internal.operation.Shop.Order;

@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -9,6 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.operation.WhenDuplicate;
 import io.coordination.spring.internal.transaction.Entities.Card;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;

@@ -1,8 +1,8 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.journal.Journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.journal.Journal;
 import io.coordination.operation.RollbackContext;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.coordination.spring.internal.operation;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.journal.DurableOperations;
 import io.coordination.journal.Journal;
-import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.runtime.SystemTimeSource;

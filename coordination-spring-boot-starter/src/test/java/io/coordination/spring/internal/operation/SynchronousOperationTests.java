@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.spring.method.CallInterruptedException;
-import io.coordination.spring.internal.lock.LockContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +16,8 @@ import io.coordination.operation.OperationStatus;
 import io.coordination.operation.OperationTimeoutException;
 import io.coordination.operation.Priority;
 import io.coordination.operation.WhenDuplicate;
+import io.coordination.spring.internal.lock.LockContext;
+import io.coordination.spring.method.CallInterruptedException;
 import java.io.IOException;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

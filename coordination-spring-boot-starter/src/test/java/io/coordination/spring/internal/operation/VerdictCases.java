@@ -1,16 +1,16 @@
 package io.coordination.spring.internal.operation;
 
-import io.coordination.journal.DurableOperationException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.jdbc.StoreSource;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.journal.DurableOperationException;
+import io.coordination.operation.OperationTimeoutException;
 import io.coordination.spring.internal.operation.Script.Gate;
 import io.coordination.spring.internal.operation.Script.RollbackCall;
 import io.coordination.spring.internal.operation.Shop.Order;
 import io.coordination.spring.internal.operation.Shop.Receipt;
-import io.coordination.operation.OperationTimeoutException;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,12 @@
 package io.coordination.spring.internal.store;
 
-import io.coordination.spring.internal.lifecycle.Applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.internal.lifecycle.Applications;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.timer;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static io.coordination.spring.internal.timer.TimerShops.HOUR;
 import static io.coordination.spring.internal.timer.TimerShops.inParallel;
 import static io.coordination.spring.internal.timer.TimerShops.onOtherThread;
@@ -11,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.durable.DurableListeners;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateDefinition;

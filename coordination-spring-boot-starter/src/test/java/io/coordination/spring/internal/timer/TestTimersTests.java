@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.timer;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static io.coordination.spring.internal.timer.TimerShops.HOUR;
 import static io.coordination.spring.internal.timer.TimerShops.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +8,8 @@ import io.coordination.annotation.CausalListener;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.internal.TimerTopics;
 import io.coordination.spring.internal.link.LocalInstance;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.test.timer.TestTimers;
 import io.coordination.timer.Timers;
 import io.coordination.timer.internal.TimerService;

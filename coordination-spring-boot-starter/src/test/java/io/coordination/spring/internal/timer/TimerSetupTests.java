@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.timer;
 
-import io.coordination.spring.internal.lifecycle.Applications;
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coordination.annotation.CausalListener;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
+import io.coordination.spring.internal.lifecycle.Applications;
 import io.coordination.state.SharedStateException;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateDefinition;

@@ -1,7 +1,5 @@
 package io.coordination.spring.internal.timer;
 
-import io.coordination.spring.internal.transaction.Server;
-import io.coordination.spring.internal.transaction.Shop;
 import static io.coordination.spring.internal.timer.TimerShops.HOUR;
 import static io.coordination.spring.internal.timer.TimerShops.TOPIC;
 import static io.coordination.spring.internal.timer.TimerShops.inParallel;
@@ -17,6 +15,8 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.spring.internal.transaction.Server;
+import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.test.timer.TestTimers;
 import io.coordination.timer.PendingTimer;
 import io.coordination.timer.Timers;

@@ -6,8 +6,6 @@ import io.coordination.jdbc.ScriptGenerator;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
-import io.coordination.jdbc.internal.schema.TableChange.AddColumn;
-import io.coordination.jdbc.internal.schema.TableChange.AddIndex;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.schema.TableUpgrade;
@@ -41,9 +39,9 @@ class TableChangesTests {
 
     @BeforeAll
     static void generateScripts() throws IOException {
-        CHANGES.add(new AddColumn("9.9", "coordination_outbox_log", "extra", "text /*! (100000) */"));
-        CHANGES.add(new AddColumn("9.9", "coordination_lock", "extra", "varchar(8) default 'a;b' not null"));
-        CHANGES.add(new AddIndex("9.9", "coordination_lock", "by_extra", "extra, id"));
+        CHANGES.add(new TableChange("9.9", "coordination_outbox_log", "extra", "text /*! (100000) */"));
+        CHANGES.add(new TableChange("9.9", "coordination_lock", "extra", "varchar(8) default 'a;b' not null"));
+        
         for (var file : new ScriptGenerator(CHANGES).files().entrySet()) {
             Path path = future.resolve(ScriptGenerator.FOLDER).resolve(file.getKey());
             Files.createDirectories(path.getParent());
@@ -66,7 +64,7 @@ class TableChangesTests {
         List<String> expected = byInitializer.describeSchema();
 
         assertThat(expected)
-                .contains("coordination_lock index extra id")
+                
                 .anyMatch(line -> line.startsWith("coordination_outbox_log extra "))
                 .isEqualTo(byFlyway.describeSchema())
                 .isEqualTo(byLiquibase.describeSchema());

@@ -1,16 +1,16 @@
 package io.coordination.spring.autoconfigure.internal.timer;
 
-import io.coordination.spring.internal.timer.TimerSetup;
 import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
-import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.message.MessageSubscribers;
 import io.coordination.spring.internal.store.DataSources;
+import io.coordination.spring.internal.timer.TimerSetup;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateDefinition;
 import io.coordination.timer.Timers;

@@ -1,10 +1,10 @@
-package io.coordination.jdbc.internal.fence;
+package io.coordination.jdbc.internal.transaction;
 
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.support.TransactionSynchronization;
 
 /** Runs early, because a later callback may release the lease, or begin another transaction under it. */
-record AfterEnd(Runnable action) implements TransactionSynchronization, PriorityOrdered {
+public record AfterEnd(Runnable action) implements TransactionSynchronization, PriorityOrdered {
 
     @Override
     public int getOrder() {
