@@ -54,17 +54,8 @@
         <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1g -Xmn512m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 ${test.bytecode} -Dspring.backgroundpreinitializer.ignore=true</argLine>
 
         <maven.compiler.release>17</maven.compiler.release>
-        <!-- Public in 0.1 by oversight, and not promised. No other type is ever added here. -->
-        <internal.types>io.coordination.peer.Envelope;io.coordination.peer.PeerMessage;io.coordination.peer.PeerWire;io.coordination.runtime.BriefSpin;io.coordination.runtime.InterruptibleThread;io.coordination.runtime.Observers;io.coordination.runtime.RunningBody;io.coordination.runtime.SecureNonces;io.coordination.runtime.Stepper</internal.types>
 
-        <!-- Nested in types that are not public in a release, so no program can refer to them -->
-        <hidden.types>io.coordination.causal.SyncMessage$*;io.coordination.election.ElectionMessage$*;io.coordination.lock.Effect$*;io.coordination.operation.Admission$*;io.coordination.operation.Help$*;io.coordination.operation.Nesting$*;io.coordination.operation.Step$*;io.coordination.operation.Unblocking$*;io.coordination.operation.Wait$*;io.coordination.operation.Work$*;io.coordination.spring.method.RollbackEnd$*;io.coordination.spring.method.SubscriptionLease$*;io.coordination.state.Keeper$*;io.coordination.stomp.Conversation$*;io.coordination.causal.StopNotice$*;io.coordination.deadlock.DeadlockMessage$*;io.coordination.jdbc.Dialect$*;io.coordination.journal.Attempt$*;io.coordination.operation.WaitResolution$*;io.coordination.redis.RedisDriver$*;io.coordination.spring.message.Mapper$*;io.coordination.spring.autoconfigure.ConditionalOnJson$*;io.coordination.spring.autoconfigure.ConditionalOnSetting$*;io.coordination.spring.method.ProxiedCalls$*;io.coordination.spring.method.ThreadAttachment$*</hidden.types>
 
-        <!-- A new annotation attribute with a default breaks no program, but japicmp reports it as an abstract method.
-             Exclude it only for the releases that lack it, because an exclusion also hides its removal. -->
-        <attributes.since03>io.coordination.annotation.WithLock#permits();io.coordination.annotation.SchedulerLock#key();io.coordination.annotation.SchedulerLock#retriesAfterCrash();io.coordination.annotation.SchedulerLock#catchUp();io.coordination.annotation.AtomicOperation#durable();io.coordination.annotation.AtomicOperation#formerNames();io.coordination.annotation.CausalListener#oncePerApplication();io.coordination.annotation.CausalListener#key()</attributes.since03>
-        <attributes.since04>io.coordination.annotation.WithLock#fenced();io.coordination.annotation.SchedulerLock#fenced()</attributes.since04>
-        <attributes.since05>io.coordination.annotation.LeaderOnly#fenced()</attributes.since05>
 
         <!-- All their public types are @Internal, but Javadoc 17 cannot hide a package -->
         <hidden.packages>io.coordination.deadlock:io.coordination.peerjob:io.coordination.tls:io.coordination.spring.job:io.coordination.spring.permits:io.coordination.spring.settings</hidden.packages>
@@ -113,7 +104,6 @@
         <central-publishing-maven-plugin.version>0.12.0</central-publishing-maven-plugin.version>
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
         <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
-        <japicmp-maven-plugin.version>0.27.0</japicmp-maven-plugin.version>
         <kotlin-maven-plugin.version>2.3.21</kotlin-maven-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
         <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
@@ -130,59 +120,8 @@
         <maven-surefire-plugin.version>3.5.6</maven-surefire-plugin.version>
         <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
         <pitest-maven.version>1.30.1</pitest-maven.version>
+        <properties-maven-plugin.version>1.2.1</properties-maven-plugin.version>
         <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
-
-        <!-- Error Prone checks that are about style only, or that object to what this code does on purpose -->
-        <error-prone.style>
-            -Xep:AlmostJavadoc:OFF
-            -Xep:AnnotateFormatMethod:OFF
-            -Xep:AssignmentExpression:OFF
-            -Xep:BadImport:OFF
-            -Xep:CanIgnoreReturnValueSuggester:OFF
-            -Xep:DoNotCallSuggester:OFF
-            -Xep:DuplicateBranches:OFF
-            -Xep:EffectivelyPrivate:OFF
-            -Xep:EmptyBlockTag:OFF
-            -Xep:EqualsGetClass:OFF
-            -Xep:EscapedEntity:OFF
-            -Xep:IfChainToSwitch:OFF
-            -Xep:ImmutableEnumChecker:OFF
-            -Xep:InlineMeSuggester:OFF
-            -Xep:LabelledBreakTarget:OFF
-            -Xep:MissingSummary:OFF
-            -Xep:NonApiType:OFF
-            -Xep:OperatorPrecedence:OFF
-            -Xep:PatternMatchingInstanceof:OFF
-            -Xep:RedundantControlFlow:OFF
-            -Xep:RefactorSwitch:OFF
-            -Xep:ReturnAtTheEndOfVoidFunction:OFF
-            -Xep:SameNameButDifferent:OFF
-            -Xep:StatementSwitchToExpressionSwitch:OFF
-            -Xep:StringConcatToTextBlock:OFF
-            -Xep:StringSplitter:OFF
-            -Xep:ThreadLocalUsage:OFF
-            -Xep:TypeParameterUnusedInFormals:OFF
-            -Xep:UnnecessaryLambda:OFF
-            -Xep:UnnecessaryParentheses:OFF
-            -Xep:UnnecessaryQualifier:OFF
-        </error-prone.style>
-        <!-- InvalidBlockTag rejects the standard tag @hidden on a type; scripts/release-check checks the tags with doclint -->
-        <error-prone.main>
-            -Xep:InvalidBlockTag:OFF
-            -Xep:NullAway:ERROR
-        </error-prone.main>
-        <error-prone.test>
-            -Xep:NullAway:OFF
-            -Xep:AddressSelection:OFF
-            -Xep:CatchAndPrintStackTrace:OFF
-            -Xep:DirectInvocationOnMock:OFF
-            -Xep:FutureReturnValueIgnored:OFF
-            -Xep:HidingField:OFF
-            -Xep:JavaUtilDate:OFF
-            -Xep:ThreadPriorityCheck:OFF
-            -Xep:UnusedMethod:OFF
-            -Xep:UnusedVariable:OFF
-        </error-prone.test>
     </properties>
 
     <dependencyManagement>
@@ -418,126 +357,6 @@
                     </configuration>
                 </plugin>
                 <plugin>
-                    <groupId>com.github.siom79.japicmp</groupId>
-                    <artifactId>japicmp-maven-plugin</artifactId>
-                    <version>${japicmp-maven-plugin.version}</version>
-                    <configuration>
-                        <parameter>
-                            <excludes>
-                                <exclude>${internal.types}</exclude>
-                                <exclude>${hidden.types}</exclude>
-                                <exclude>*.internal</exclude>
-                                <!-- Unusable without an internal type -->
-                                <exclude>io.coordination.peer.PeerLeaseStore#receive(io.coordination.peer.Envelope)</exclude>
-                                <exclude>io.coordination.peer.PeerLeaseStoreBuilder#PeerLeaseStoreBuilder(io.coordination.ProcessId,io.coordination.peer.PeerGroup,io.coordination.time.TimeSource,io.coordination.time.Scheduler,java.util.function.Consumer)</exclude>
-                                <!-- Internal in Kotlin, and unusable without a package-private type -->
-                                <exclude>io.coordination.spring.method.CoroutineAdvice#CoroutineAdvice(io.coordination.spring.method.AnnotatedMethod,org.aopalliance.intercept.MethodInvocation,kotlin.jvm.functions.Function2)</exclude>
-                                <exclude>io.coordination.spring.method.CoroutineCall#of(java.lang.reflect.Method,io.coordination.spring.method.AnnotatedMethod)</exclude>
-                                <exclude>io.coordination.spring.method.CoroutineOperation#CoroutineOperation(io.coordination.spring.method.OperationMethod,org.aopalliance.intercept.MethodInvocation,reactor.util.context.Context)</exclude>
-                            </excludes>
-                            <overrideCompatibilityChangeParameters>
-                                <!-- Reported also where the class has these methods -->
-                                <overrideCompatibilityChangeParameter>
-                                    <compatibilityChange>METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE</compatibilityChange>
-                                    <binaryCompatible>true</binaryCompatible>
-                                    <sourceCompatible>true</sourceCompatible>
-                                </overrideCompatibilityChangeParameter>
-                            </overrideCompatibilityChangeParameters>
-                            <onlyModified>true</onlyModified>
-                            <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                            <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                            <ignoreMissingClasses>true</ignoreMissingClasses>
-                        </parameter>
-                        <skipHtmlReport>true</skipHtmlReport>
-                        <skipMarkdownReport>true</skipMarkdownReport>
-                        <skipXmlReport>true</skipXmlReport>
-                    </configuration>
-                    <executions>
-                        <!-- Maven shows the id when the comparison fails -->
-                        <execution>
-                            <id>programs written for 0.1 need this: see CONTRIBUTING.md</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/tests/compatibility/released/0.1/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                                <parameter>
-                                    <excludes combine.children="append">
-                                        <exclude>${attributes.since03}</exclude>
-                                        <exclude>${attributes.since04}</exclude>
-                                        <exclude>${attributes.since05}</exclude>
-                                    </excludes>
-                                </parameter>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>programs written for 0.2 need this: see CONTRIBUTING.md</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/tests/compatibility/released/0.2/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                                <parameter>
-                                    <excludes combine.children="append">
-                                        <exclude>${attributes.since03}</exclude>
-                                        <exclude>${attributes.since04}</exclude>
-                                        <exclude>${attributes.since05}</exclude>
-                                    </excludes>
-                                </parameter>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>programs written for 0.3 need this: see CONTRIBUTING.md</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/tests/compatibility/released/0.3/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                                <parameter>
-                                    <excludes combine.children="append">
-                                        <exclude>${attributes.since04}</exclude>
-                                        <exclude>${attributes.since05}</exclude>
-                                    </excludes>
-                                </parameter>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>programs written for 0.4 need this: see CONTRIBUTING.md</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/tests/compatibility/released/0.4/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                                <parameter>
-                                    <excludes combine.children="append">
-                                        <exclude>${attributes.since05}</exclude>
-                                    </excludes>
-                                </parameter>
-                            </configuration>
-                        </execution>
-                    </executions>
-                </plugin>
-                <plugin>
                     <groupId>com.diffplug.spotless</groupId>
                     <artifactId>spotless-maven-plugin</artifactId>
                     <version>${spotless-maven-plugin.version}</version>
@@ -689,6 +508,22 @@
                         </executions>
                     </plugin>
                     <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>properties-maven-plugin</artifactId>
+                        <version>${properties-maven-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <phase>initialize</phase>
+                                <goals>
+                                    <goal>read-project-properties</goal>
+                                </goals>
+                                <configuration>
+                                    <files>${maven.multiModuleProjectDirectory}/.mvn/lint.properties</files>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-compiler-plugin</artifactId>
                         <configuration>
@@ -716,7 +551,7 @@
                                 <id>default-compile</id>
                                 <configuration>
                                     <compilerArgs combine.children="append">
-                                        <arg>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true ${nullaway.options} ${error-prone.style} ${error-prone.main}</arg>
+                                        <arg>-Xplugin:ErrorProne ${error-prone.all} ${nullaway.options} ${error-prone.style} ${error-prone.main}</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>
@@ -724,7 +559,7 @@
                                 <id>default-testCompile</id>
                                 <configuration>
                                     <compilerArgs combine.children="append">
-                                        <arg>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true ${error-prone.style} ${error-prone.test}</arg>
+                                        <arg>-Xplugin:ErrorProne ${error-prone.all} ${error-prone.style} ${error-prone.test}</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>

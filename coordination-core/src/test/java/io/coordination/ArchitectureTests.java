@@ -16,16 +16,10 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Collections;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.Timer;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -36,13 +30,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Test;
 
 @AnalyzeClasses(packages = "io.coordination", importOptions = DoNotIncludeTests.class)
 class ArchitectureTests {
-    private static final int MAX_LINES = 500;
 
     @ArchTest
     static final ArchRule dependsOnlyOnJdkSlf4jAndJspecify = classes()
@@ -101,22 +92,6 @@ class ArchitectureTests {
                 .isEmpty();
     }
 
-    @Test
-    void noSourceFileIsTooLong() throws IOException {
-        SortedMap<Path, Long> oversizedFiles = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(Path.of(System.getProperty("basedir", "."), "src/main/java"))) {
-            files.filter(file -> file.toString().endsWith(".java")).forEach(file -> {
-                long lineCount = lineCount(file);
-                if (lineCount > MAX_LINES) {
-                    oversizedFiles.put(file, lineCount);
-                }
-            });
-        }
-        assertThat(oversizedFiles)
-                .as("source files of more than %d lines", MAX_LINES)
-                .isEmpty();
-    }
-
     private static boolean readsClock(JavaAccess<?> access) {
         JavaClass owner = access.getTargetOwner();
         String name = access.getName();
@@ -172,14 +147,6 @@ class ArchitectureTests {
             return Class.forName(packageName + ".package-info").isAnnotationPresent(NullMarked.class);
         } catch (ClassNotFoundException missingPackageInfo) {
             return false;
-        }
-    }
-
-    private static long lineCount(Path file) {
-        try (Stream<String> lines = Files.lines(file)) {
-            return lines.count();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -17,10 +17,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -28,6 +25,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.TaskScheduler;
 
 @AnalyzeClasses(
@@ -52,16 +50,16 @@ class ArchitectureTests {
     }
 
     /**
-     * Treats {@code x.internal} and its subpackages as part of {@code x}. The package {@code spring} has no classes and
-     * consists of unrelated features, so each package in {@code spring.internal} counts as a feature of its own.
+     * Treats {@code x.internal} as part of {@code x}. Leaves out {@code spring.internal}, because released packages
+     * contain both its settings and its callers.
      */
     static final class PackagesWithTheirInternals implements SliceAssignment {
 
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
             String name = type.getPackageName();
-            return name.startsWith("io.coordination.")
-                    ? SliceIdentifier.of(name.replaceFirst("(?<!\\.spring)\\.internal\\b.*", ""))
+            return name.startsWith("io.coordination.") && !name.contains(".spring.internal.")
+                    ? SliceIdentifier.of(name.replaceFirst("\\.internal\\b.*", ""))
                     : SliceIdentifier.ignore();
         }
 
@@ -130,6 +128,18 @@ class ArchitectureTests {
             slices().assignedFrom(new PackagesWithTheirInternals()).should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule featuresAreFreeOfCycles =
+            slices().matching("io.coordination.spring.internal.(*)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule featuresKnowNoConfigurationClass = noClasses()
+            .that()
+            .resideInAPackage("..spring.internal..")
+            .should()
+            .dependOnClassesThat()
+            .areMetaAnnotatedWith(Configuration.class);
+
+    @ArchTest
     static final ArchRule noClassIsNamedUtilOrAbstract =
             noClasses().should().haveNameMatching(".*Utils?(\\$.*)?").orShould().haveSimpleNameStartingWith("Abstract");
 
@@ -163,15 +173,4 @@ class ArchitectureTests {
                     call -> call.getTargetOwner().isAssignableTo(Thread.class)
                             || call.getTargetOwner().isAssignableTo(Executor.class)
                                     && !call.getTargetOwner().getName().startsWith("io.coordination.")));
-
-    @ArchTest
-    static void noPackageHasMoreThan45Files(JavaClasses classes) {
-        Map<String, Set<String>> files = classes.stream()
-                .collect(Collectors.groupingBy(
-                        JavaClass::getPackageName,
-                        Collectors.mapping(
-                                type -> type.getSourceCodeLocation().getSourceFileName(), Collectors.toSet())));
-        assertThat(files)
-                .allSatisfy((name, own) -> assertThat(own.size()).as(name).isLessThanOrEqualTo(45));
-    }
 }

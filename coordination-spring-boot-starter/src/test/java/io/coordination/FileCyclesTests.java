@@ -37,6 +37,9 @@ class FileCyclesTests {
             "TransitionFailedException TransitionResult",
             // A sealed type and its implementations
             "Dialect GenericDialect H2Dialect MySqlDialect PostgresDialect",
+            "LockDialect MySqlLockDialect PostgresLockDialect",
+            // A registry and its callback
+            "FeatureRuntime Lifecycles",
             // The state of one operation, lock claim or lease handle
             "OperationRun OperationTask RollbackStack Step TransactionalCaller Wait",
             "CallView OperationCall UntrackedWaitDetector",

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that the diagram in CONTRIBUTING.md matches the actual package dependencies. */
+/** Verifies that the diagram in docs/contributing/code.md matches the actual package dependencies. */
 @Tag("integration")
 class PackageDiagramTests {
 
@@ -30,7 +30,7 @@ class PackageDiagramTests {
     @Test
     void diagramMatchesPackageDependencies() throws IOException {
         SortedMap<String, SortedSet<String>> documentedDependencies = new TreeMap<>();
-        for (MatchResult arrow : ARROW.matcher(Files.readString(Path.of("..", "CONTRIBUTING.md")))
+        for (MatchResult arrow : ARROW.matcher(Files.readString(Path.of("..", "docs/contributing/code.md")))
                 .results()
                 .toList()) {
             documentedDependencies.put(

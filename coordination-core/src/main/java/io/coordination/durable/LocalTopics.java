@@ -91,8 +91,9 @@ final class LocalTopics {
     /** Like {@link #add}, after {@link #registerReceivers} and before the links open. */
     void addBeforeStart(String topic) {
         if (isStarted) {
-            throw new IllegalStateException("The topic \"" + topic
-                    + "\" cannot get a listener after startup. Define its state definition with a @Bean method.");
+            throw new IllegalStateException(
+                    "The topic \"" + topic
+                            + "\" cannot get a listener after startup. Define the listener or the state definition as a bean that is not lazy.");
         }
         add(topic);
         if (!needsReceivers) {

@@ -16,18 +16,20 @@ import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +42,8 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
     private final @Nullable Channel channel;
     private final Stepper stepper;
     private final LeadershipListeners listeners;
-    private final SortedMap<String, GroupMember> groups = new TreeMap<>();
-    private final Duration stopWithin;
+    private final SortedMap<String, GroupMember> groups = new ConcurrentSkipListMap<>();
+    private final BiFunction<String, GroupSettings, GroupMember> memberFactory;
 
     // Accessed only within a step of the state machine
     private boolean isStarted;
@@ -60,12 +62,8 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
         List<ElectionObserver> allObservers = new ArrayList<>(customObservers);
         allObservers.add(listeners);
         Observers<ElectionObserver> observers = new Observers<>(allObservers);
-        settingsByGroup.forEach((name, settings) ->
-                groups.put(name, new GroupMember(name, settings, participant, stepper, listeners, observers)));
-        stopWithin = settingsByGroup.values().stream()
-                .map(GroupSettings::stopWithin)
-                .max(Duration::compareTo)
-                .orElse(Duration.ZERO);
+        memberFactory = (name, settings) -> new GroupMember(name, settings, participant, stepper, listeners, observers);
+        settingsByGroup.forEach((name, settings) -> groups.put(name, memberFactory.apply(name, settings)));
         if (channel != null) {
             channel.receive(GroupMember.ELECTION_DESTINATION, this::onMessage);
             channel.watch(change -> onLinksChanged(change.unlinked(), change.linked()));
@@ -199,14 +197,36 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
                 groups.values().forEach(member -> member.at(now).rejoin());
             } else if (!isStarted && !isClosed) {
                 isStarted = true;
-                boolean knowsAllMembers = channel == null || channel.discovers();
-                groups.values().forEach(member -> member.at(now).start(knowsAllMembers, !members.isEmpty()));
-                members.stream()
-                        .map(Member::linked)
-                        .filter(Objects::nonNull)
-                        .forEach(process ->
-                                groups.values().forEach(member -> member.at(now).onLinked(process)));
+                start(groups.values(), members, now);
             }
+        });
+    }
+
+    private void start(Collection<GroupMember> starting, List<Member> members, long now) {
+        boolean knowsAllMembers = channel == null || channel.discovers();
+        starting.forEach(member -> member.at(now).start(knowsAllMembers, !members.isEmpty()));
+        members.stream()
+                .map(Member::linked)
+                .filter(Objects::nonNull)
+                .forEach(process -> starting.forEach(member -> member.at(now).onLinked(process)));
+    }
+
+    @Override
+    public boolean join(String group) {
+        List<Member> members = channel == null ? List.of() : channel.members();
+        return stepper.take(now -> {
+            if (isClosed || groups.containsKey(group)) {
+                return false;
+            }
+            GroupMember member = memberFactory.apply(group, GroupSettings.defaults());
+            groups.put(group, member);
+            if (isStarted) {
+                start(List.of(member), members, now);
+            }
+            if (isPaused) {
+                member.at(now).leave();
+            }
+            return true;
         });
     }
 
@@ -244,6 +264,10 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
 
     @Override
     public void close() {
+        Duration stopWithin = groups().stream()
+                .map(group -> group.settings().stopWithin())
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
         try {
             shutDown()
                     .toCompletableFuture()

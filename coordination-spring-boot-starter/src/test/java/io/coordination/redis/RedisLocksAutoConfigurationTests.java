@@ -12,7 +12,7 @@ import io.coordination.lock.SharedWakeUps;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
-import io.coordination.spring.internal.lock.WakeUpSubscription;
+import io.coordination.spring.internal.lock.RedisLockRuntime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -97,7 +97,7 @@ class RedisLocksAutoConfigurationTests {
         contextRunner.withBean(RedisConnectionFactory.class, client).run(context -> {
             List<Resource> received = new CopyOnWriteArrayList<>();
             context.getBean(RedisWakeUps.class).subscribe(received::add);
-            context.getBean(WakeUpSubscription.class).keep();
+            context.getBean(RedisLockRuntime.class).subscription.keep();
 
             context.getSourceApplicationContext(ConfigurableApplicationContext.class)
                     .stop();

@@ -12,7 +12,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
-import io.coordination.spring.internal.lock.WakeUpSubscription;
+import io.coordination.spring.internal.lock.RedisLockRuntime;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import io.coordination.store.StoreProvider;
@@ -135,7 +135,7 @@ class RedisSwitchTests {
                     Set<Object> received = ConcurrentHashMap.newKeySet();
                     mailbox.open(received::add);
                     context.getBean(RedisWakeUps.class).subscribe(received::add);
-                    context.getBean(WakeUpSubscription.class).keep();
+                    context.getBean(RedisLockRuntime.class).subscription.keep();
                     assertThat(jobs.read(List.of("report")).rows()).isEmpty();
                     assertThat(states.load("order", "1")).isNull();
 

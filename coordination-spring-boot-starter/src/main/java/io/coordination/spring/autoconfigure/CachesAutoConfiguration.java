@@ -6,10 +6,9 @@ import io.coordination.discovery.Discovery;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.internal.cache.CachePostProcessor;
+import io.coordination.spring.internal.cache.CacheRuntime;
 import io.coordination.spring.internal.cache.CoordinatedCaches;
 import io.coordination.spring.internal.cache.OpenEntityManagers;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.link.LocalInstance;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
@@ -21,7 +20,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
@@ -48,14 +46,14 @@ public final class CachesAutoConfiguration {
     }
 
     @Bean
-    CoordinationLifecycle coordinationCacheLinksLifecycle(
+    CacheRuntime coordinationCacheRuntime(
             CoordinatedCaches caches,
             CoordinationProperties properties,
             CoordinationNode node,
             LocalInstance instance,
             ObjectProvider<Channel> channels,
             ObjectProvider<Discovery> discoveries,
-            ApplicationContext context) {
+            DistributedLockManager locks) {
         Channel channel = channels.getIfUnique();
         Discovery discovery = discoveries.getIfUnique();
         if (channel == null && !node.store().equals("local")) {
@@ -71,18 +69,7 @@ public final class CachesAutoConfiguration {
                 channel,
                 properties.peers().members().keySet(),
                 () -> discovery == null || discovery.problem() == null);
-        return new CoordinationLifecycle(Phases.RECEIVERS, context)
-                .onFirstStart(() -> caches.coordinator().connect(links));
-    }
-
-    @Bean
-    CoordinationLifecycle coordinationCachesLifecycle(
-            CoordinatedCaches caches, DistributedLockManager locks, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.CACHES, context)
-                .ignoreTestPauses()
-                .onEveryStart(() -> caches.start(locks))
-                .onPause(caches::stop)
-                .onClose(caches::stop);
+        return new CacheRuntime(caches, links, locks);
     }
 
     @Configuration(proxyBeanMethods = false)

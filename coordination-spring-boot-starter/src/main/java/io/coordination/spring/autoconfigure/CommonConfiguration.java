@@ -1,37 +1,46 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.ContextPropagator;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.internal.context.PropagatingContext;
+import io.coordination.spring.internal.context.WorkObservations;
 import io.coordination.spring.internal.lifecycle.ApplicationEvents;
-import io.coordination.spring.internal.lifecycle.LazyStarterBeans;
-import io.coordination.spring.internal.lifecycle.ShutdownAwaiter;
-import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
-import io.coordination.spring.internal.link.LinkUsers;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.transaction.TransactionManagers;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.TypePolicy;
+import io.coordination.work.internal.WorkContext;
+import io.micrometer.observation.ObservationRegistry;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Beans shared by several auto-configurations. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(CoordinationProperties.class)
-@Import({WorkConfiguration.class, TransactionManagers.class})
+@Import(TransactionManagers.class)
 final class CommonConfiguration {
+
+    private static final String OBSERVATION_REGISTRY = "io.micrometer.observation.ObservationRegistry";
 
     @Bean
     @ConditionalOnMissingBean
@@ -45,14 +54,8 @@ final class CommonConfiguration {
             TimeSource time,
             Environment environment,
             ObjectProvider<NodeIdClaim> claims,
-            StartGate links) {
-        return LocalInstance.create(properties, environment, time, claims::getIfAvailable, links);
-    }
-
-    @Bean
-    @ConditionalOnSetting(name = "coordination.on-demand")
-    static LazyStarterBeans coordinationLazyBeans() {
-        return new LazyStarterBeans();
+            LinkRuntime links) {
+        return LocalInstance.create(properties, environment, time, claims::getIfAvailable, links.gate);
     }
 
     @Bean
@@ -62,22 +65,23 @@ final class CommonConfiguration {
     }
 
     @Bean
-    StartGate coordinationLinkGate(CoordinationProperties properties, ListableBeanFactory beans) {
-        StartGate gate = new StartGate();
-        if (!properties.onDemand() || LinkUsers.exist(properties, beans)) {
-            gate.open();
-        }
-        return gate;
+    Lifecycles coordinationLifecycles(ConfigurableApplicationContext context) {
+        return new Lifecycles(context);
+    }
+
+    @Bean
+    LinkRuntime coordinationLinkRuntime(CoordinationProperties properties, ConfigurableListableBeanFactory beans) {
+        return new LinkRuntime(properties, beans);
+    }
+
+    @Bean
+    TypePolicy coordinationTypePolicy(CoordinationProperties properties) {
+        return new TypePolicy(properties.strictTypes());
     }
 
     @Bean
     ApplicationEvents coordinationApplicationEvents(ApplicationEventPublisher publisher, Environment environment) {
         return new ApplicationEvents(publisher, createCallbackExecutor(environment));
-    }
-
-    @Bean
-    ShutdownAwaiter coordinationShutdownWaits() {
-        return new ShutdownAwaiter();
     }
 
     /** Returns a virtual thread executor if the application enables virtual threads and the JDK supports them. */
@@ -91,5 +95,32 @@ final class CommonConfiguration {
     /** Returns an executor for application callbacks. */
     static Executor createCallbackExecutor(Environment environment) {
         return createVirtualThreadExecutor("coordination-", environment).orElseGet(Callbacks::defaultExecutor);
+    }
+
+    private static WorkContext propagating(ObjectProvider<ContextPropagator> propagators) {
+        return new PropagatingContext(
+                SingletonSupplier.of(() -> propagators.orderedStream().toList())::obtain);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = OBSERVATION_REGISTRY)
+    static class Observed {
+
+        @Bean
+        WorkObservations coordinationWorkContext(
+                ObjectProvider<ContextPropagator> propagators, ObjectProvider<ObservationRegistry> registry) {
+            return new WorkObservations(
+                    propagating(propagators), () -> registry.getIfUnique(() -> ObservationRegistry.NOOP));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnMissingClass(OBSERVATION_REGISTRY)
+    static class NotObserved {
+
+        @Bean
+        WorkContext coordinationWorkContext(ObjectProvider<ContextPropagator> propagators) {
+            return propagating(propagators);
+        }
     }
 }

@@ -18,12 +18,10 @@ import io.coordination.spring.autoconfigure.CoordinationProperties.NamedLock;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import io.coordination.spring.autoconfigure.internal.startup.CoordinationFailureAnalyzer;
 import io.coordination.spring.autoconfigure.internal.startup.SpringVersions;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.lifecycle.ShutdownAwaiter;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
+import io.coordination.spring.internal.lock.LockRuntime;
 import io.coordination.spring.internal.operation.DurableOperationsGuard;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.properties.ConfigurationAdvice;
@@ -50,7 +48,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -221,9 +218,8 @@ public final class CoordinationAutoConfiguration {
     }
 
     @Bean
-    CoordinationLifecycle coordinationLockManagerLifecycle(
-            DistributedLockManager locks, ShutdownAwaiter waits, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.LOCKS, context).onClose(() -> waits.whenLocksReleased(locks));
+    LockRuntime coordinationLockRuntime(DistributedLockManager locks) {
+        return new LockRuntime(locks);
     }
 
     @Bean

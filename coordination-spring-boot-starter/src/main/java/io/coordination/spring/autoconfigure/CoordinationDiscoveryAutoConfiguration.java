@@ -9,10 +9,9 @@ import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
 import io.coordination.spring.internal.lifecycle.ApplicationEvents;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.ShutdownAwaiter;
-import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.link.ClusterName;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
@@ -21,8 +20,6 @@ import io.coordination.stomp.DirectLinks;
 import io.coordination.stomp.StompTransport;
 import io.coordination.store.StoreDiscovery;
 import io.coordination.store.StoreProvider;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -30,7 +27,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -49,9 +45,6 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean({Channel.class, LeaseStore.class, DistributedLockManager.class})
 @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
 public final class CoordinationDiscoveryAutoConfiguration {
-
-    /** The maximum time to wait for the store when the application starts or is paused. */
-    private static final long STORE_TIMEOUT_SECONDS = 3;
 
     @Bean
     StoreDiscovery coordinationStoreDiscovery(
@@ -97,50 +90,26 @@ public final class CoordinationDiscoveryAutoConfiguration {
     /** Any use of this bean opens the links. */
     @Bean(destroyMethod = "close")
     PeerChannel coordinationChannel(
-            Discovery discovery, ApplicationEvents events, StoreDiscovery store, StartGate links) {
-        links.open();
+            Discovery discovery, ApplicationEvents events, StoreDiscovery store, LinkRuntime links) {
+        links.gate.open();
         store.useLinks(discovery.channel());
         discovery.channel().watch(events::onMemberChanged);
         return discovery.channel();
     }
 
     @Bean
-    CoordinationLifecycle coordinationDiscoveryLifecycle(
-            ObjectProvider<Discovery> discovery,
-            NodeIdClaim claim,
-            StartGate links,
-            CoordinationProperties properties,
-            ObjectProvider<SslBundles> bundles,
-            ShutdownAwaiter waits,
-            ApplicationContext context) {
-        Links.validate(properties.peers(), bundles);
-        return Links.createLifecycle(
-                        context, () -> discovery.getObject().channel().start())
-                .behind(links)
-                .onEveryStart(() -> {
-                    withTimeout(discovery.getObject().register()).join();
-                    // The registration protects the node id from now on
-                    claim.close();
-                })
-                .onPause(() -> withTimeout(discovery.getObject().unregister()))
-                .onClose(() -> {
-                    waits.withStoreTimeout(discovery.getObject().unregister()).join();
-                    return waits.withStoreTimeout(discovery.getObject().leave());
-                });
-    }
-
-    @Bean
-    CoordinationLifecycle coordinationPortLifecycle(
-            ObjectProvider<PeerChannel> channel, StartGate links, ApplicationContext context) {
-        return Links.createPortLifecycle(context, channel).behind(links);
-    }
-
-    private static CompletableFuture<Boolean> withTimeout(CompletableFuture<?> call) {
-        return call.thenApply(done -> true).completeOnTimeout(false, STORE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    }
-
-    @Bean
     PeerStatus coordinationPeerStatus(LocalInstance localInstance, Discovery discovery) {
         return new PeerStatus(localInstance.nodeId(), localInstance.cluster(), discovery);
+    }
+
+    @Bean
+    FeatureRuntime coordinationDiscoveryRuntime(
+            ObjectProvider<Discovery> discovery,
+            NodeIdClaim claim,
+            LinkRuntime links,
+            CoordinationProperties properties,
+            ObjectProvider<SslBundles> bundles) {
+        Links.validate(properties.peers(), bundles);
+        return lifecycles -> links.addDiscovery(lifecycles, discovery::getObject, claim);
     }
 }

@@ -7,11 +7,8 @@ import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.Outbox;
 import io.coordination.causal.PayloadCodec;
-import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Publishing;
-import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
-import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
@@ -19,22 +16,13 @@ import io.coordination.jdbc.OutboxTable;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.lifecycle.StartGate;
-import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
-import io.coordination.spring.internal.message.DurableTopicNames;
-import io.coordination.spring.internal.message.MessageSubscribers;
-import io.coordination.spring.internal.message.OnceListenerTopics;
-import io.coordination.spring.internal.message.OnceRequirements;
+import io.coordination.spring.internal.message.MessageRuntime;
 import io.coordination.spring.internal.message.StoredTopics;
-import io.coordination.spring.internal.message.SubscriberTypes;
-import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.properties.TopicSettings;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.MissingDataSourceAnalyzer;
@@ -43,16 +31,11 @@ import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.message.JsonPayloadCodec;
 import io.coordination.spring.message.PlainPayloadCodec;
 import io.coordination.work.internal.TypePolicy;
+import io.coordination.work.internal.WorkContext;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.function.BiPredicate;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -61,6 +44,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -90,16 +74,13 @@ public final class CoordinationMessagesAutoConfiguration {
     CrossInstanceSynchronizer coordinationSynchronizer(
             CoordinationProperties properties,
             PayloadCodec codec,
-            Messaging messaging,
-            DurableTopicNames ownTopics,
             ObjectProvider<StoredTopics> storedTopics,
             LocalInstance localInstance,
-            StartGate links,
             BeanFactory beans,
             ObjectProvider<MessageObserver> observers,
             ObjectProvider<DeadLetters> deadLetters,
             KeptDeadLetters keptDeadLetters,
-            MessageSubscribers subscribers,
+            MessageRuntime runtime,
             ObjectProvider<Transactions> transactions,
             ObjectProvider<Outbox> outbox,
             ObjectProvider<DurableTopics> durableTopics,
@@ -107,14 +88,14 @@ public final class CoordinationMessagesAutoConfiguration {
             Environment environment) {
         SynchronizerBuilder builder = new SynchronizerBuilder(localInstance.id(), codec)
                 .settings(properties.messages().settings())
-                .messaging(messaging)
+                .messaging(runtime.messaging)
                 .timeSource(localInstance.time())
                 .scheduler(localInstance.scheduler())
                 .keepDeadLetters(keptDeadLetters)
                 .deadLetters(lazyDeadLetters(deadLetters));
         CommonConfiguration.createVirtualThreadExecutor("coordination-messages-", environment)
                 .ifPresent(builder::workers);
-        Map<String, Publishing> publishing = ownTopics.publishing(properties.messages());
+        Map<String, Publishing> publishing = runtime.publishing();
         TopicSettings topics = new TopicSettings(properties.messages(), environment);
         if (properties.messages().publish() == Publishing.AFTER_COMMIT) {
             builder.afterCommitByDefault();
@@ -123,8 +104,7 @@ public final class CoordinationMessagesAutoConfiguration {
         builder.publishing(
                 publishing, topics::entryForPublishing, transactions.getIfAvailable(() -> Transactions.NONE));
         DurableTopics durable = durableTopics.getIfAvailable();
-        storedTopics.ifAvailable(stored -> builder.durableIf(
-                followOrWarn(stored, ownTopics, properties.messages().followDurableTopics() ? durable : null)));
+        runtime.findDurableTopics(builder, storedTopics.getIfAvailable(), durable);
         if (durable != null) {
             builder.outbox(durable.outbox(), locks.getObject());
         } else if (publishing.containsValue(Publishing.DURABLE)) {
@@ -137,48 +117,23 @@ public final class CoordinationMessagesAutoConfiguration {
         Channel channel = Links.findChannel(beans);
         if (channel != null) {
             builder.channel(channel);
-            subscribers.observeJoin(builder);
+            runtime.observeJoin(builder);
         }
         observers.orderedStream().forEach(builder::observer);
-        boolean startsLater = !links.isOpenAtStartup();
-        if (startsLater) {
-            builder.startFailure(links::failure);
-        }
-        CrossInstanceSynchronizer synchronizer =
-                durable == null ? builder.build() : durable.around(builder.build(), keptDeadLetters);
-        return startsLater ? subscribers.startOnFirstUse(synchronizer, links) : synchronizer;
+        return runtime.build(
+                builder, broadcast -> durable == null ? broadcast : durable.around(broadcast, keptDeadLetters));
     }
 
-    /**
-     * Returns the test for a topic whose entry in the properties does not make it durable.
-     *
-     * @param follower takes over the topics that are durable elsewhere, or null if they only cause a warning
-     */
-    private static BiPredicate<String, PublishOptions> followOrWarn(
-            StoredTopics stored, DurableTopicNames ownTopics, @Nullable DurableTopics follower) {
-        if (follower != null) {
-            stored.follow(follower::add);
-            return (topic, options) ->
-                    ownTopics.names().contains(topic) || stored.isFollowed(topic, options.waitAtMost());
-        }
-        return (topic, options) -> {
-            boolean isOwn = ownTopics.names().contains(topic);
-            if (!isOwn) {
-                stored.warnIfContained(topic);
-            }
-            return isOwn;
-        };
-    }
-
-    /** Without the bean of durable topics, a listener that runs once per application is reported as invalid instead. */
     @Bean
-    DurableTopicNames coordinationDurableTopicNames(
-            CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
-        return DurableTopicNames.of(
-                properties.messages(),
-                beans.containsBeanDefinition("coordinationDurableTopics")
-                        ? OnceListenerTopics.find(beans, environment)
-                        : Set.of());
+    MessageRuntime coordinationMessageRuntime(
+            CoordinationProperties properties,
+            TypePolicy typePolicy,
+            WorkContext work,
+            LinkRuntime links,
+            ConfigurableApplicationContext context) {
+        MessageRuntime runtime = new MessageRuntime(properties, typePolicy, work, links.gate, context);
+        requireAutoConfiguredSynchronizer(runtime.publishing(), context);
+        return runtime;
     }
 
     /** Looks up the bean lazily, because a dead letter handler may depend on the synchronizer. */
@@ -195,45 +150,6 @@ public final class CoordinationMessagesAutoConfiguration {
     @ConditionalOnMissingBean
     KeptDeadLetters coordinationKeptDeadLetters() {
         return new KeptDeadLetters(MAX_KEPT_DEAD_LETTERS);
-    }
-
-    @Bean
-    MessageSubscribers coordinationMessageSubscribers(
-            ObjectProvider<CrossInstanceSynchronizer> synchronizers,
-            ObjectProvider<Subscriber<?>> subscribers,
-            CoordinationProperties properties,
-            DurableTopicNames ownTopics,
-            ObjectProvider<PayloadCodec> codec,
-            TypePolicy typePolicy,
-            Environment environment,
-            ListableBeanFactory beans) {
-        return new MessageSubscribers(
-                synchronizers,
-                subscribers,
-                new TopicSettings(properties.messages(), environment),
-                new OnceRequirements(properties.messages(), ownTopics, beans),
-                new SubscriberTypes(codec::getIfUnique, typePolicy));
-    }
-
-    @Bean
-    CoordinationLifecycle coordinationMessagesLifecycle(
-            ObjectProvider<MessageSubscribers> subscribers,
-            StartGate links,
-            CoordinationProperties properties,
-            DurableTopicNames ownTopics,
-            ApplicationContext context) {
-        requireAutoConfiguredSynchronizer(ownTopics.publishing(properties.messages()), context);
-        boolean isIsolated =
-                properties.effectiveStore() != Store.LOCAL && context.getBeanNamesForType(Channel.class).length == 0;
-        return new CoordinationLifecycle(Phases.MESSAGES, context)
-                .behind(links)
-                .onFirstStart(() -> subscribers.getObject().start(isIsolated))
-                .keepAliveIf(() -> subscribers.getObject().hasSubscribers())
-                .onClose(() -> subscribers.getObject().finish())
-                // A first message can no longer start the links, so it must be refused
-                .onCloseWithoutStart(() -> UsedBeans.of(context)
-                        .findAll(CrossInstanceSynchronizer.class)
-                        .forEach(CrossInstanceSynchronizer::close));
     }
 
     private static InvalidConfigurationPropertyValueException missingDatabaseException(
@@ -282,18 +198,6 @@ public final class CoordinationMessagesAutoConfiguration {
                             new OutboxTable(databases.jdbc.outboxTable(), databases.application),
                             instance.cluster()),
                     instance.time());
-        }
-
-        /** Following a topic needs a free connection, which a first publisher in a transaction might not leave. */
-        @Bean
-        @ConditionalOnSetting(name = "coordination.messages.follow-durable-topics")
-        SmartInitializingSingleton coordinationStoredTopicsFollower(
-                StoredTopics topics, ObjectProvider<CrossInstanceSynchronizer> synchronizers) {
-            return () -> {
-                if (!topics.readAtStartup().isEmpty()) {
-                    synchronizers.forEach(Objects::requireNonNull);
-                }
-            };
         }
     }
 

@@ -10,10 +10,8 @@ import io.coordination.operation.OperationSurroundings;
 import io.coordination.spring.actuate.OperationHistory;
 import io.coordination.spring.actuate.OperationTotals;
 import io.coordination.spring.actuate.OperationsView;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.lifecycle.ShutdownAwaiter;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.operation.OperationRuntime;
 import io.coordination.spring.metrics.ObservedOperations;
 import io.coordination.spring.metrics.OperationObservationConvention;
 import io.coordination.spring.metrics.TurnTimes;
@@ -25,7 +23,6 @@ import io.coordination.work.internal.WorkContext;
 import io.micrometer.context.ContextSnapshotFactory;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -78,17 +75,10 @@ public final class CoordinationOperationsAutoConfiguration {
     }
 
     @Bean
-    CoordinationLifecycle coordinationOperationExecutorLifecycle(
-            ShutdownAwaiter waits,
-            CoordinationProperties properties,
-            Environment environment,
-            ApplicationContext context) {
+    OperationRuntime coordinationOperationRuntime(
+            CoordinationProperties properties, Environment environment, ApplicationContext context) {
         warnIfPhaseTimeoutTooShort(properties.operations().shutdown().timeout(), environment);
-        UsedBeans used = UsedBeans.of(context);
-        return new CoordinationLifecycle(Phases.OPERATIONS, context)
-                .onClose(() -> CompletableFuture.allOf(used.findAll(AtomicOperationExecutor.class).stream()
-                        .map(waits::whenOperationsFinish)
-                        .toArray(CompletableFuture[]::new)));
+        return new OperationRuntime(UsedBeans.of(context));
     }
 
     private static void warnIfPhaseTimeoutTooShort(Duration timeout, Environment environment) {

@@ -13,7 +13,8 @@ import io.coordination.peer.PeerLeaseStoreBuilder;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
 import io.coordination.spring.internal.lifecycle.ApplicationEvents;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.PeerReadiness;
@@ -36,7 +37,6 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
@@ -115,21 +115,15 @@ public final class CoordinationPeersAutoConfiguration {
      * have been released.
      */
     @Bean
-    CoordinationLifecycle coordinationPeerLifecycle(
-            ObjectProvider<PeerChannel> channel, ObjectProvider<PeerLeaseStore> store, ApplicationContext context) {
-        return Links.createLifecycle(context, () -> {
+    FeatureRuntime coordinationPeerRuntime(
+            ObjectProvider<PeerChannel> channel, ObjectProvider<PeerLeaseStore> store, LinkRuntime links) {
+        return lifecycles -> links.addLinks(lifecycles, () -> {
             PeerLeaseStore leaseStore = store.getIfAvailable();
             channel.ifAvailable(PeerChannel::start);
             if (leaseStore != null) {
                 leaseStore.start();
             }
         });
-    }
-
-    @Bean
-    CoordinationLifecycle coordinationPeerPortLifecycle(
-            ObjectProvider<PeerChannel> channel, ApplicationContext context) {
-        return Links.createPortLifecycle(context, channel);
     }
 
     @Bean

@@ -7,24 +7,20 @@ import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.connection.ConnectionsBuilder;
 import io.coordination.spring.actuate.StatesView;
 import io.coordination.spring.internal.lifecycle.ApplicationEvents;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.lifecycle.StartGate;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.LocalInstance;
+import io.coordination.spring.internal.state.StateRuntime;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateManagers;
 import io.coordination.state.StateObserver;
 import io.coordination.work.internal.WorkContext;
-import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /** Auto-configuration for state managers and for the connection state shared by all instances. */
@@ -58,46 +54,29 @@ public final class CoordinationStateAutoConfiguration {
                 () -> managers.orderedStream().toList(), () -> used.find(ConnectionStateSynchronizer.class));
     }
 
-    @Configuration(proxyBeanMethods = false)
+    @Bean(destroyMethod = "close")
     @ConditionalOnSingleCandidate(CrossInstanceSynchronizer.class)
-    static class Connections {
+    @ConditionalOnMissingBean
+    ConnectionStateSynchronizer coordinationConnections(
+            CrossInstanceSynchronizer messages,
+            StateManagers managers,
+            ApplicationEvents events,
+            LocalInstance instance,
+            LinkRuntime links,
+            ObjectProvider<Channel> channel) {
+        links.gate.open();
+        ConnectionsBuilder builder = new ConnectionsBuilder(instance.id(), messages, managers)
+                .timeSource(instance.time())
+                .scheduler(instance.scheduler());
+        channel.ifUnique(builder::channel);
+        ConnectionStateSynchronizer connections = builder.build();
+        connections.watch(events::onConnectionChanged);
+        return connections;
+    }
 
-        @Bean(destroyMethod = "close")
-        @ConditionalOnMissingBean
-        ConnectionStateSynchronizer coordinationConnections(
-                CrossInstanceSynchronizer messages,
-                StateManagers managers,
-                ApplicationEvents events,
-                LocalInstance instance,
-                StartGate links,
-                ObjectProvider<Channel> channel) {
-            links.open();
-            ConnectionsBuilder builder = new ConnectionsBuilder(instance.id(), messages, managers)
-                    .timeSource(instance.time())
-                    .scheduler(instance.scheduler());
-            channel.ifUnique(builder::channel);
-            ConnectionStateSynchronizer connections = builder.build();
-            connections.watch(events::onConnectionChanged);
-            return connections;
-        }
-
-        @Bean
-        CoordinationLifecycle coordinationConnectionsStart(
-                ObjectProvider<ConnectionStateSynchronizer> connections, StartGate links, ApplicationContext context) {
-            return new CoordinationLifecycle(Phases.CONNECTIONS_START, context)
-                    .behind(links)
-                    .onEveryStart(() -> connections.getObject().start());
-        }
-
-        @Bean
-        CoordinationLifecycle coordinationConnectionsEnd(
-                ObjectProvider<ConnectionStateSynchronizer> connections, StartGate links, ApplicationContext context) {
-            return new CoordinationLifecycle(Phases.CONNECTIONS_END, context)
-                    .behind(links)
-                    .onClose(() -> {
-                        connections.getObject().close();
-                        return CompletableFuture.completedFuture(null);
-                    });
-        }
+    @Bean
+    @ConditionalOnSingleCandidate(CrossInstanceSynchronizer.class)
+    StateRuntime coordinationStateRuntime(ObjectProvider<ConnectionStateSynchronizer> connections, LinkRuntime links) {
+        return new StateRuntime(connections::getObject, links.gate);
     }
 }

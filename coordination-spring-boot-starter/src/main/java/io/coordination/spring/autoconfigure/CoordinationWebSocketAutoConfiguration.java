@@ -1,7 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
+import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
@@ -9,7 +10,6 @@ import io.coordination.spring.websocket.BrokerShutdown;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.spring.websocket.SpanningUserRegistry;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -59,25 +59,18 @@ public final class CoordinationWebSocketAutoConfiguration {
      * their publishers, which wait for a response from every linked instance.
      */
     @Bean
-    CoordinationLifecycle coordinationBrowserLifecycle(
-            ObjectProvider<SpanningBroker> broker, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.BROWSERS, context)
-                .onFirstStart(() -> broker.ifAvailable(SpanningBroker::awaitSubscriptions))
-                .onClose(() -> {
-                    new BrokerShutdown(context).closeSessions();
-                    return CompletableFuture.completedFuture(null);
-                });
-    }
-
-    @Bean
-    CoordinationLifecycle coordinationFrameLifecycle(
+    FeatureRuntime coordinationBrowserRuntime(
             ObjectProvider<SpanningBroker> broker, ObjectProvider<Channel> channels, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.FRAMES, context)
-                .onFirstStart(() -> broker.ifAvailable(SpanningBroker::expectSubscriptions))
-                .onClose(() -> {
-                    channels.ifUnique(new BrokerShutdown(context)::flush);
-                    return CompletableFuture.completedFuture(null);
-                });
+        return lifecycles -> {
+            lifecycles
+                    .add("Browser", Phases.BROWSERS)
+                    .onFirstStart(() -> broker.ifAvailable(SpanningBroker::awaitSubscriptions))
+                    .onClose(Lifecycles.immediately(() -> new BrokerShutdown(context).closeSessions()));
+            lifecycles
+                    .add("Frame", Phases.FRAMES)
+                    .onFirstStart(() -> broker.ifAvailable(SpanningBroker::expectSubscriptions))
+                    .onClose(Lifecycles.immediately(() -> channels.ifUnique(new BrokerShutdown(context)::flush)));
+        };
     }
 
     @Bean(SpanningBroker.BEAN_NAME)

@@ -6,9 +6,9 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LongWaits;
 import io.coordination.spring.actuate.CoordinationNode;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.LocalInstance;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -17,7 +17,6 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
@@ -45,18 +44,18 @@ public final class DeadlockDetectionAutoConfiguration {
 
     /** Each instance in a deadlock has a long wait, so all of them open their links. */
     @Bean
-    CoordinationLifecycle coordinationDeadlockDetectorLifecycle(
+    FeatureRuntime coordinationDeadlockDetectorRuntime(
             @Qualifier("coordinationLockManager") DistributedLockManager locks,
             CoordinationNode node,
             ObjectProvider<DeadlockDetector> detector,
-            StartGate links,
-            ApplicationContext context) {
+            LinkRuntime links) {
         LongWaits waits = findLongWaits(locks, node);
         if (waits != null) {
-            waits.addListener(links::open);
+            waits.addListener(links.gate::open);
         }
-        return new CoordinationLifecycle(Phases.RECEIVERS, context)
-                .behind(links)
+        return lifecycles -> lifecycles
+                .add("DeadlockDetector", Phases.RECEIVERS)
+                .behind(links.gate)
                 .onFirstStart(detector::getIfAvailable);
     }
 

@@ -15,12 +15,10 @@ import io.coordination.operation.OperationObserver;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.lifecycle.StartGate;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.operation.AbandonedOperations;
+import io.coordination.spring.internal.operation.RecoveryRuntime;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.MissingDataSourceAnalyzer;
 import io.coordination.spring.internal.store.SingleDataSourceCondition;
@@ -28,13 +26,11 @@ import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.method.OperationTransactionAdvisor;
 import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -122,29 +118,24 @@ public final class DurableOperationsAutoConfiguration {
     }
 
     @Bean
-    CoordinationLifecycle coordinationRecoveryLifecycle(
-            ObjectProvider<DurableOperations> operations, ApplicationContext context) {
-        Supplier<CompletionStage<?>> stop = () -> {
-            operations.getObject().stopRecovery();
-            return CompletableFuture.completedFuture(true);
-        };
-        return new CoordinationLifecycle(Phases.RECOVERY, context)
-                .behind(StartGate.openedBy(DurableOperations.class, UsedBeans.of(context)))
-                .onEveryStart(() -> operations.getObject().startRecovery())
-                .onPause(stop)
-                .onClose(stop);
+    RecoveryRuntime coordinationRecoveryRuntime(ObjectProvider<DurableOperations> operations, BeanFactory beans) {
+        return new RecoveryRuntime(operations::getObject, UsedBeans.of(beans));
     }
 
     @Bean
-    CoordinationLifecycle coordinationJournalLifecycle(
-            ObjectProvider<DurableOperations> operations, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.JOURNAL, context)
-                .behind(StartGate.openedBy(DurableOperations.class, UsedBeans.of(context)))
-                .onClose(() -> operations
-                        .getObject()
-                        .flush()
-                        .handle((done, failure) -> true)
-                        .completeOnTimeout(false, 1, TimeUnit.SECONDS));
+    @Lazy
+    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
+    @ConditionalOnMissingBean
+    ValueCodec coordinationValueCodec(ApplicationContext context) {
+        return JsonLibrary.of(context.getClassLoader()).valueCodec(context);
+    }
+
+    @Bean
+    @ConditionalOnClass(name = "org.springframework.jdbc.core.JdbcTemplate")
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static OperationTransactionAdvisor coordinationOperationTransactionAdvisor(
+            ObjectProvider<DurableOperations> operations) {
+        return new OperationTransactionAdvisor(SingletonSupplier.of(operations::getObject)::obtain);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -154,27 +145,19 @@ public final class DurableOperationsAutoConfiguration {
     static class Database {
 
         @Bean
-        CoordinationLifecycle coordinationAbandonedOperationsLifecycle(
+        AbandonedOperations coordinationAbandonedOperations(
                 DataSources databases,
                 CoordinationProperties properties,
                 LocalInstance instance,
                 ApplicationContext context) {
             String table = properties.operations().durable().table();
             UsedBeans used = UsedBeans.of(context);
-            AbandonedOperations abandoned = new AbandonedOperations(
+            return new AbandonedOperations(
                     () -> JdbcJournal.findAbandoned(
                             databases.forApplication(), new JournalTable(table, databases.application)),
                     () -> used.findAll(DurableOperations.class).stream().anyMatch(DurableOperations::isInUse),
                     instance.time(),
                     instance.scheduler());
-            Supplier<CompletionStage<?>> stop = () -> {
-                abandoned.stop();
-                return CompletableFuture.completedFuture(true);
-            };
-            return new CoordinationLifecycle(Phases.RECOVERY, context)
-                    .onEveryStart(abandoned::start)
-                    .onPause(stop)
-                    .onClose(stop);
         }
 
         @Bean
@@ -207,31 +190,6 @@ public final class DurableOperationsAutoConfiguration {
             }
             databases.ownConnections.add(journal.connections());
             return journal;
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
-    static class Json {
-
-        @Bean
-        @Lazy
-        @ConditionalOnMissingBean
-        ValueCodec coordinationValueCodec(ApplicationContext context) {
-            return JsonLibrary.of(context.getClassLoader()).valueCodec(context);
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(JdbcTemplate.class)
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static class Transactions {
-
-        @Bean
-        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static OperationTransactionAdvisor coordinationOperationTransactionAdvisor(
-                ObjectProvider<DurableOperations> operations) {
-            return new OperationTransactionAdvisor(SingletonSupplier.of(operations::getObject)::obtain);
         }
     }
 }

@@ -4,7 +4,6 @@ import io.coordination.ContextPropagator;
 import io.coordination.causal.DeadLetters;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
-import io.coordination.causal.internal.Messaging;
 import io.coordination.durable.DurableContext;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
@@ -13,22 +12,18 @@ import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Workers;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.lifecycle.StartGate;
 import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
-import io.coordination.spring.internal.message.DurableTopicNames;
+import io.coordination.spring.internal.message.MessageRuntime;
 import io.coordination.spring.internal.message.StoredTopics;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.TableInitializerBean;
 import java.util.HashSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,7 +39,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
@@ -71,9 +65,6 @@ public final class DurableTopicsAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(DurableTopicsAutoConfiguration.class);
 
-    /** The maximum time to wait for running listeners and the database when the context is paused. */
-    private static final long PAUSE_TIMEOUT_SECONDS = 3;
-
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
     JdbcDurableStore coordinationDurableStore(
@@ -95,8 +86,7 @@ public final class DurableTopicsAutoConfiguration {
             DataSources databases,
             CoordinationProperties properties,
             PayloadCodec codec,
-            Messaging messaging,
-            DurableTopicNames ownTopics,
+            MessageRuntime runtime,
             ObjectProvider<StoredTopics> storedTopics,
             ListableBeanFactory beans,
             LocalInstance instance,
@@ -104,8 +94,15 @@ public final class DurableTopicsAutoConfiguration {
             ObjectProvider<DeadLetters> deadLetters,
             Environment environment) {
         MessageProperties messages = properties.messages();
-        // Creates the tables if that bean is lazy
-        initializer.ifAvailable(Objects::requireNonNull);
+        Runnable createTables = () -> Stream.of(Feature.OUTBOX, Feature.TOPICS)
+                .forEach(feature ->
+                        databases.createTables(feature, tables.connections().dataSource()));
+        // The lookup creates the tables. That bean is missing if only the real class of a listener shows its topic.
+        if (initializer.getIfAvailable() == null
+                && beans.containsBeanDefinition("coordinationOutbox")
+                && !runtime.durableTopics.isEmpty()) {
+            createTables.run();
+        }
         AtomicReference<@Nullable String> headersProblem = new AtomicReference<>();
         DurableContext context = new DurableContext(
                 instance.id(),
@@ -121,21 +118,34 @@ public final class DurableTopicsAutoConfiguration {
                 messages.patience(),
                 messages.retention(),
                 messages.unreadableTimeout(),
-                messaging);
-        Set<String> names = new HashSet<>(ownTopics.names());
+                runtime.messaging);
+        Set<String> names = new HashSet<>(runtime.durableTopics);
         if (messages.followDurableTopics()) {
             storedTopics.ifAvailable(stored -> names.addAll(stored.readAtStartup()));
         }
         DurableTopics topics = new DurableTopics(names, outbox, context, Links.findChannel(beans));
-        String tableProblem = topics.tableProblem();
+        requireTables(topics.tableProblem(), headersProblem.get(), properties, beans);
+        runtime.onNewDurableTopic(topic -> {
+            createTables.run();
+            topics.forTimers().addBeforeStart(topic);
+            requireTables(topics.tableProblem(), headersProblem.get(), properties, beans);
+        });
+        return topics;
+    }
+
+    private static void requireTables(
+            @Nullable String tableProblem,
+            @Nullable String headersProblem,
+            CoordinationProperties properties,
+            ListableBeanFactory beans) {
         if (tableProblem != null && properties.jdbc().requireTables()) {
             throw new InvalidConfigurationPropertyValueException(
                     "coordination.jdbc.outbox-table",
                     properties.jdbc().outboxTable(),
                     "Durable topics need their tables. " + tableProblem);
         }
-        String problem = headersProblem.get();
-        if (problem != null
+
+        if (headersProblem != null
                 && (properties.strictTypes()
                         || properties.jdbc().requireTables()
                         || beans.getBeanNamesForType(ContextPropagator.class, true, false).length > 0)) {
@@ -143,25 +153,8 @@ public final class DurableTopicsAutoConfiguration {
                     "coordination.jdbc.outbox-table",
                     properties.jdbc().outboxTable(),
                     "Strict types, required tables and a ContextPropagator need the headers of durable messages. "
-                            + problem);
+                            + headersProblem);
         }
-        return topics;
-    }
-
-    /**
-     * Pauses the topics together with the context. Spring pauses cached test contexts that are not in use, and their
-     * listeners must not consume the messages of the running test.
-     */
-    @Bean
-    CoordinationLifecycle coordinationDurableTopicsLifecycle(
-            ObjectProvider<DurableTopics> topics, StartGate links, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.MESSAGES, context)
-                .behind(links)
-                .onEveryStart(() -> topics.getObject().resume())
-                .onPause(() -> topics.getObject()
-                        .pause()
-                        .thenApply(done -> true)
-                        .completeOnTimeout(false, PAUSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
 
     @Bean

@@ -4,21 +4,15 @@ import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.jdbc.internal.fence.FenceDatabase;
 import io.coordination.jdbc.internal.fence.FenceWaits;
-import io.coordination.jdbc.internal.fence.GrantRaiser;
-import io.coordination.jdbc.internal.fence.TokenRaiser;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
-import io.coordination.spring.internal.fence.JdbcMethodFencing;
+import io.coordination.spring.internal.fence.FenceRuntime;
 import io.coordination.spring.internal.fence.RequestLeases;
-import io.coordination.spring.internal.fence.TransactionFences;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.lock.ThreadBoundTransaction;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.SingleDataSourceCondition;
 import io.coordination.spring.internal.store.TableInitializerBean;
-import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -30,7 +24,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -57,18 +50,6 @@ public final class JdbcFencingAutoConfiguration {
     @ConditionalOnMissingBean(name = "coordinationFenceTableInitializer")
     TableInitializerBean coordinationFenceTableInitializer(DataSources databases) {
         return new TableInitializerBean(databases, Feature.FENCE, databases.lockDataSource());
-    }
-
-    /** Closes the connections of all features when the context stops, as a checkpoint requires. */
-    @Bean
-    CoordinationLifecycle coordinationOwnConnectionsLifecycle(DataSources databases, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.SOCKETS - 1, context)
-                .ignoreTestPauses()
-                .onEveryStart(databases.ownConnections::resume)
-                .onPause(() -> {
-                    databases.ownConnections.suspend();
-                    return CompletableFuture.completedFuture(true);
-                });
     }
 
     @Bean
@@ -108,22 +89,13 @@ public final class JdbcFencingAutoConfiguration {
     }
 
     @Bean
-    GrantRaiser coordinationGrantRaiser() {
-        return new GrantRaiser();
-    }
-
-    @Bean
-    TransactionFences coordinationTransactionFences(
-            ObjectProvider<FenceDatabase> database, GrantRaiser grants, CoordinationProperties properties) {
-        return new TransactionFences(
-                () -> new TokenRaiser(database.getObject(), grants),
+    FenceRuntime coordinationFenceRuntime(
+            ObjectProvider<FenceDatabase> database, ListableBeanFactory beans, CoordinationProperties properties) {
+        return new FenceRuntime(
+                database::getObject,
+                beans,
                 new ThreadBoundTransaction()::adoptSecondHandle,
                 properties.locks().fenced());
-    }
-
-    @Bean
-    JdbcMethodFencing coordinationMethodFencing(TransactionFences fences, ListableBeanFactory beans) {
-        return new JdbcMethodFencing(fences, beans);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -131,7 +103,7 @@ public final class JdbcFencingAutoConfiguration {
     static class Servlet {
 
         @Bean
-        RequestLeases coordinationRequestLeases(ObjectProvider<TransactionFences> fences) {
+        RequestLeases coordinationRequestLeases(ObjectProvider<FenceRuntime> fences) {
             return new RequestLeases(SingletonSupplier.of(fences::getObject)::obtain);
         }
     }

@@ -20,14 +20,13 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.PolledLeaseStore;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.internal.fence.FenceRuntime;
 import io.coordination.spring.internal.link.ClusterName;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
+import io.coordination.spring.internal.lock.JdbcLockRuntime;
 import io.coordination.spring.internal.lock.JdbcWakeUps;
 import io.coordination.spring.internal.lock.LockConnections;
-import io.coordination.spring.internal.lock.LockTableSweeper;
-import io.coordination.spring.internal.lock.WakeUpSubscription;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.store.BeanStoreProvider;
 import io.coordination.spring.internal.store.DataSources;
@@ -40,7 +39,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
@@ -50,17 +48,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for locks and instance registration in a database. Enabled by {@code coordination.store=jdbc}, or by {@code auto}. */
 @AutoConfiguration(
@@ -117,7 +112,7 @@ public final class JdbcLocksAutoConfiguration {
                 JdbcRegistry.class,
                 links -> {
                     beans.getBean(JdbcWakeUps.class).useDiscoveredLinks(links);
-                    beans.getBean(WakeUpSubscription.class).keep();
+                    beans.getBean(JdbcLockRuntime.class).subscription.keep();
                 },
                 () -> createJobStore(databases, beans.getBean(LockConnections.class)));
     }
@@ -153,12 +148,6 @@ public final class JdbcLocksAutoConfiguration {
         return LockConnections.of(databases);
     }
 
-    @Bean
-    SmartInitializingSingleton coordinationDatabaseSwitch(
-            LockConnections connections, ObjectProvider<DistributedLockManager> locks) {
-        return () -> locks.ifUnique(connections::endLeasesOnSwitch);
-    }
-
     @Bean(destroyMethod = "close")
     JdbcWakeUps coordinationJdbcWakeUps(
             DataSources databases,
@@ -173,31 +162,21 @@ public final class JdbcLocksAutoConfiguration {
     }
 
     @Bean
-    WakeUpSubscription coordinationWakeUpSubscription(
-            JdbcWakeUps wakeUps, ObjectProvider<DistributedLockManager> locks, LocalInstance instance) {
-        return wakeUps.createSubscription(SingletonSupplier.of(locks::getObject)::obtain, instance);
-    }
-
-    @Bean
-    CoordinationLifecycle coordinationWakeUpLifecycle(WakeUpSubscription subscription, ApplicationContext context) {
-        return subscription.createLifecycle(context);
-    }
-
-    @Bean
     @DependsOnDatabaseInitialization
     JdbcLeaseStore coordinationJdbcLeaseStore(
             DataSources databases,
             LockConnections connections,
             JdbcWakeUps wakeUps,
-            ObjectProvider<GrantRaiser> raiser,
+            ObjectProvider<FenceRuntime> fences,
             ObjectProvider<NodeIdClaim> claims) {
         LockTable table = databases.lockTable();
+        FenceRuntime fencing = fences.getIfAvailable();
         JdbcLeaseStore store = new JdbcLeaseStore(
                 connections.dataSource(),
                 table,
                 DataSources.DATABASE_TIMEOUT,
                 wakeUps.shared(),
-                raiser.getIfAvailable(GrantRaiser::new));
+                fencing == null ? new GrantRaiser() : fencing.grants);
         TableInitializer initializer = databases.initializer(databases.lockDataSource());
         claims.ifAvailable(claim -> claim.failure().ifPresent(initializer::onFailure));
         // The lease store that wraps this one reports an outage
@@ -217,13 +196,6 @@ public final class JdbcLocksAutoConfiguration {
                 "coordination-free-locks",
                 instance.time(),
                 instance.scheduler());
-    }
-
-    /** Removes old rows, because many applications lock keys that are never used again. */
-    @Bean(destroyMethod = "close")
-    @Lazy(false)
-    LockTableSweeper coordinationLockTableSweeper(JdbcLeaseStore store, LocalInstance instance) {
-        return new LockTableSweeper(store, instance.time(), instance.scheduler());
     }
 
     @Bean
@@ -269,5 +241,15 @@ public final class JdbcLocksAutoConfiguration {
             databases.requireTables(Feature.MAILBOX, databases.lockDataSource());
         }
         return new TableMailbox(connections.dataSource(), table, DataSources.DATABASE_TIMEOUT);
+    }
+
+    @Bean
+    JdbcLockRuntime coordinationJdbcLockRuntime(
+            LockConnections connections,
+            JdbcLeaseStore store,
+            JdbcWakeUps wakeUps,
+            ObjectProvider<DistributedLockManager> locks,
+            LocalInstance instance) {
+        return new JdbcLockRuntime(connections, store, wakeUps, locks, instance);
     }
 }

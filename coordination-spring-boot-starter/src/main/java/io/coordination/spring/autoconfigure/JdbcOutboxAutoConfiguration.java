@@ -8,7 +8,7 @@ import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.internal.link.LocalInstance;
-import io.coordination.spring.internal.message.OnceListenerTopics;
+import io.coordination.spring.internal.message.MessageRuntime;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.properties.EnvironmentVariables;
 import io.coordination.spring.internal.properties.NamedSection;
@@ -130,7 +130,7 @@ public final class JdbcOutboxAutoConfiguration {
                             .map(publish -> publish.strip().equalsIgnoreCase(Publishing.DURABLE.name()))
                             .orElseGet(() -> false));
             boolean isMatch = hasDurableTopic
-                    || !OnceListenerTopics.find(Objects.requireNonNull(context.getBeanFactory()), environment)
+                    || !MessageRuntime.findOnceTopics(Objects.requireNonNull(context.getBeanFactory()), environment)
                             .isEmpty();
             return new ConditionOutcome(
                     isMatch,

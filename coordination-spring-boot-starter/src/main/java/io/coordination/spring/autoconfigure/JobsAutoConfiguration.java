@@ -15,11 +15,10 @@ import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.adapter.ShedLockJobs;
+import io.coordination.spring.internal.job.JobRuntime;
 import io.coordination.spring.internal.job.JobThreads;
 import io.coordination.spring.internal.job.LostTickSpans;
 import io.coordination.spring.internal.job.ProgrammaticJobs;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.job.JobAdvicePostProcessor;
 import io.coordination.spring.job.JobFinder;
@@ -30,10 +29,6 @@ import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.store.StoreProvider;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -47,13 +42,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.TaskDecorator;
@@ -103,7 +95,7 @@ public final class JobsAutoConfiguration {
             ObjectProvider<JobFinder> finders,
             JobRegistry jobs,
             ScheduledCalls calls,
-            JobThreads threads,
+            JobRuntime runtime,
             CoordinationProperties properties,
             ConfigurableBeanFactory beans) {
         return JobTaskScheduler.configurer(new JobTasks(
@@ -111,16 +103,20 @@ public final class JobsAutoConfiguration {
                 jobs,
                 calls,
                 new EmbeddedValueResolver(beans),
-                properties.jobs().ownThreads() ? threads::execute : null,
+                properties.jobs().ownThreads() ? runtime.threads()::execute : null,
                 properties.jobs().runMissedTick()));
     }
 
     /** Follows the settings of Spring Boot's scheduler for the task decorator, virtual threads and the shutdown. */
     @Bean
-    JobThreads coordinationJobThreads(ObjectProvider<TaskDecorator> decorators, Environment environment) {
+    JobRuntime coordinationJobRuntime(
+            JobRegistry jobs,
+            ObjectProvider<TaskDecorator> decorators,
+            ApplicationContext context,
+            Environment environment) {
         Binder binder = Binder.get(environment);
         String awaitTermination = "spring.task.scheduling.shutdown.await-termination";
-        return new JobThreads(
+        JobThreads threads = new JobThreads(
                 CommonConfiguration.createVirtualThreadExecutor("coordination-job-", environment)
                         .orElseGet(() -> Workers.onDemand("coordination-job")),
                 SingletonSupplier.<TaskDecorator>of(() ->
@@ -129,13 +125,19 @@ public final class JobsAutoConfiguration {
                         ? binder.bind(awaitTermination + "-period", Duration.class)
                                 .orElse(Duration.ZERO)
                         : null);
+        return new JobRuntime(jobs, threads, context);
     }
 
     @Bean
-    CoordinationLifecycle coordinationJobThreadsLifecycle(JobThreads threads, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.JOB_THREADS, context)
-                .onPause(threads::whenIdle)
-                .onClose(threads::whenIdle);
+    @Lazy
+    @ConditionalOnBean(StoreProvider.class)
+    @ConditionalOnMissingBean
+    JobStore coordinationJobStore(StoreProvider provider) {
+        return provider.jobs()
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "The store " + provider.name()
+                                        + " does not store jobs, so a tick could run on each instance. Implement StoreProvider.jobs(), or add a JobStore bean."));
     }
 
     @Bean
@@ -143,7 +145,7 @@ public final class JobsAutoConfiguration {
     ProgrammaticJobs coordinationJobScheduler(
             JobRegistry jobs,
             ScheduledCalls calls,
-            JobThreads threads,
+            JobRuntime runtime,
             ConfiguredLocks configuredLocks,
             CoordinationProperties properties,
             ObjectProvider<DistributedLockManager> locks) {
@@ -153,87 +155,14 @@ public final class JobsAutoConfiguration {
                 SingletonSupplier.of(locks::getObject)::obtain,
                 configuredLocks::jobOptions,
                 configuredLocks::jobLimits,
-                threads::execute,
+                runtime.threads()::execute,
                 properties.jobs().runMissedTick());
-    }
-
-    /** Spring schedules annotated methods on the same event, with a listener that was registered earlier. */
-    @Bean
-    @ConditionalOnBean(ScheduledCalls.class)
-    ApplicationListener<ContextRefreshedEvent> coordinationJobSchedulerStarter(
-            ProgrammaticJobs jobs, ApplicationContext context) {
-        return event -> {
-            if (event.getApplicationContext().equals(context)) {
-                jobs.start();
-            }
-        };
     }
 
     @Bean
     @ConditionalOnBean(ScheduledCalls.class)
     static JobAdvicePostProcessor coordinationJobAdvicePostProcessor(ObjectProvider<ScheduledCalls> calls) {
         return new JobAdvicePostProcessor(SingletonSupplier.of(calls::getObject)::obtain);
-    }
-
-    @Bean
-    CoordinationLifecycle coordinationJobsLifecycle(JobRegistry jobs, ApplicationContext context) {
-        Supplier<CompletionStage<?>> stop = () -> {
-            jobs.stop();
-            return CompletableFuture.completedFuture(true);
-        };
-        CoordinationLifecycle lifecycle = new CoordinationLifecycle(Phases.JOBS, context)
-                .onEveryStart(jobs::resume)
-                .keepAliveIf(() -> !jobs.names().isEmpty())
-                .onPause(stop);
-        // Spring's scheduler has no thread until a job first runs, so it does not keep the JVM alive
-        jobs.addJobListener(job -> lifecycle.updateKeepAlive());
-        return lifecycle;
-    }
-
-    /**
-     * Stops the jobs on {@link ContextClosedEvent}, because Spring's schedulers reject tasks from then on. The event is
-     * published before any lifecycle phase stops.
-     */
-    @Bean
-    ApplicationListener<ContextClosedEvent> coordinationJobsStopper(JobRegistry jobs, ApplicationContext context) {
-        return new StopJobsOnCloseListener(jobs, context);
-    }
-
-    private record StopJobsOnCloseListener(JobRegistry jobs, ApplicationContext context)
-            implements ApplicationListener<ContextClosedEvent>, Ordered {
-
-        @Override
-        public void onApplicationEvent(ContextClosedEvent event) {
-            if (event.getApplicationContext().equals(context)) {
-                jobs.stop();
-            }
-        }
-
-        @Override
-        public int getOrder() {
-            return HIGHEST_PRECEDENCE;
-        }
-    }
-
-    @Bean
-    CoordinationLifecycle coordinationJobOutcomesLifecycle(JobRegistry jobs, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.JOURNAL, context)
-                .onClose(() -> jobs.flush().thenApply(done -> true).completeOnTimeout(false, 1, TimeUnit.SECONDS));
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBean(StoreProvider.class)
-    static class ProvidedStore {
-        @Bean
-        @Lazy
-        @ConditionalOnMissingBean
-        JobStore coordinationJobStore(StoreProvider provider) {
-            return provider.jobs()
-                    .orElseThrow(
-                            () -> new IllegalStateException(
-                                    "The store " + provider.name()
-                                            + " does not store jobs, so a tick could run on each instance. Implement StoreProvider.jobs(), or add a JobStore bean."));
-        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -2,16 +2,15 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
 import io.coordination.spring.actuate.CoordinationNode;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.permits.PermitLimits;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /** Auto-configuration for comparing permit limits with linked instances. */
@@ -32,14 +31,11 @@ public final class PermitLimitsAutoConfiguration {
     }
 
     @Bean
-    CoordinationLifecycle coordinationPermitLimitsLifecycle(
-            PermitLimits limits,
-            CoordinationNode node,
-            ObjectProvider<Channel> channel,
-            StartGate links,
-            ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.RECEIVERS, context)
-                .behind(links)
+    FeatureRuntime coordinationPermitLimitsRuntime(
+            PermitLimits limits, CoordinationNode node, ObjectProvider<Channel> channel, LinkRuntime links) {
+        return lifecycles -> lifecycles
+                .add("PermitLimits", Phases.RECEIVERS)
+                .behind(links.gate)
                 .onFirstStart(() -> {
                     // With the local store, the same resource is a different lock on each instance
                     if (!node.store().equals("local")) {

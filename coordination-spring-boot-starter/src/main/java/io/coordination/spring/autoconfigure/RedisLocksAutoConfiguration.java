@@ -11,11 +11,9 @@ import io.coordination.redis.RedisRegistry;
 import io.coordination.redis.RedisStateStore;
 import io.coordination.redis.RedisWakeUps;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.link.ClusterName;
 import io.coordination.spring.internal.link.LocalInstance;
-import io.coordination.spring.internal.lock.WakeUpSubscription;
+import io.coordination.spring.internal.lock.RedisLockRuntime;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.state.RedisOrJdbcStateStore;
 import io.coordination.spring.internal.store.BeanStoreProvider;
@@ -23,10 +21,8 @@ import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.RedisConnections;
 import io.coordination.state.SharedStateStore;
 import io.coordination.store.StoreProvider;
-import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
@@ -35,7 +31,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -44,7 +39,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Auto-configuration for locks, instance registration and shared states in Redis, with
@@ -60,7 +54,8 @@ import org.springframework.util.function.SingletonSupplier;
 @Conditional(RedisLocksAutoConfiguration.OnChosenCondition.class)
 @ConditionalOnClass(RedisConnectionFactory.class)
 @ConditionalOnBean(RedisConnectionFactory.class)
-@Import({CommonConfiguration.class, RedisConnections.class})
+// Not CommonConfiguration: Spring would evaluate these conditions early, in the place of its first importer
+@Import(RedisConnections.class)
 public final class RedisLocksAutoConfiguration {
 
     /** Matches if Redis is named as the store, or if the application has no other store. */
@@ -105,14 +100,8 @@ public final class RedisLocksAutoConfiguration {
                     beans,
                     RedisWakeUps.class,
                     RedisRegistry.class,
-                    links -> beans.getBean(WakeUpSubscription.class).keep(),
+                    links -> beans.getBean(RedisLockRuntime.class).subscription.keep(),
                     () -> new RedisJobStore(redis.dedicated(), redis.prefix));
-        }
-
-        @Bean
-        SmartInitializingSingleton coordinationRedisSwitch(
-                RedisConnections redis, ObjectProvider<DistributedLockManager> locks) {
-            return () -> locks.ifUnique(redis::endLeasesOnSwitch);
         }
 
         @Bean(destroyMethod = "close")
@@ -121,26 +110,12 @@ public final class RedisLocksAutoConfiguration {
         }
 
         @Bean
-        WakeUpSubscription coordinationWakeUpSubscription(
-                RedisWakeUps wakeUps, ObjectProvider<DistributedLockManager> locks, LocalInstance instance) {
-            return new WakeUpSubscription(
-                    wakeUps::startListening,
-                    wakeUps::stopListening,
-                    wakeUps.wakeUps(),
-                    SingletonSupplier.of(locks::getObject)::obtain,
-                    instance);
-        }
-
-        /** The application's factory closes the connections of Lettuce, but not the separate pool of Jedis. */
-        @Bean
-        CoordinationLifecycle coordinationRedisPoolLifecycle(RedisConnections redis, ApplicationContext context) {
-            return new CoordinationLifecycle(Phases.SOCKETS, context)
-                    .ignoreTestPauses()
-                    .onEveryStart(() -> redis.dedicated().startPool())
-                    .onPause(() -> {
-                        redis.dedicated().stopPool();
-                        return CompletableFuture.completedFuture(true);
-                    });
+        RedisLockRuntime coordinationRedisLockRuntime(
+                RedisConnections redis,
+                RedisWakeUps wakeUps,
+                ObjectProvider<DistributedLockManager> locks,
+                LocalInstance instance) {
+            return new RedisLockRuntime(redis, wakeUps, locks, instance);
         }
 
         @Bean(destroyMethod = "close")

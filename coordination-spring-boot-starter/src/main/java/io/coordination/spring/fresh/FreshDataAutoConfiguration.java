@@ -1,6 +1,6 @@
 package io.coordination.spring.fresh;
 
-import io.coordination.spring.internal.fence.TransactionFences;
+import io.coordination.spring.internal.fence.FenceRuntime;
 import io.coordination.spring.internal.jpa.MyBatisCacheClearer;
 import io.coordination.spring.internal.jpa.PersistenceContextRefresher;
 import io.coordination.spring.internal.jpa.StaleReadWarnings;
@@ -24,13 +24,8 @@ import org.springframework.context.annotation.Configuration;
 public final class FreshDataAutoConfiguration {
 
     @Bean
-    StaleReadWarnings coordinationStaleReadWarnings() {
-        return new StaleReadWarnings();
-    }
-
-    @Bean
-    TransactionSnapshotChecker coordinationTransactionSnapshots(StaleReadWarnings warnings) {
-        return new TransactionSnapshotChecker(warnings);
+    TransactionSnapshotChecker coordinationTransactionSnapshots() {
+        return new TransactionSnapshotChecker(new StaleReadWarnings());
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -39,12 +34,10 @@ public final class FreshDataAutoConfiguration {
 
         @Bean
         PersistenceContextRefresher coordinationPersistenceContexts(
-                StaleReadWarnings warnings,
-                TransactionSnapshotChecker snapshots,
-                ObjectProvider<TransactionFences> fencing) {
-            TransactionFences fences = fencing.getIfUnique();
+                TransactionSnapshotChecker snapshots, ObjectProvider<FenceRuntime> fencing) {
+            FenceRuntime fences = fencing.getIfUnique();
             return new PersistenceContextRefresher(
-                    warnings, snapshots, fences == null ? connection -> {} : fences::beforeRead);
+                    snapshots.warnings, snapshots, fences == null ? connection -> {} : fences::beforeRead);
         }
     }
 

@@ -2,6 +2,7 @@ package io.coordination.spring.job;
 
 import io.coordination.Internal;
 import io.coordination.annotation.SchedulerLock;
+import io.coordination.spring.internal.annotation.AnnotationIndex;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.function.Supplier;
@@ -61,6 +62,7 @@ public final class JobAdvicePostProcessor implements BeanPostProcessor {
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof Advised outermost
                 && outermost.getTargetClass() != null
+                && AnnotationIndex.contains(AopProxyUtils.ultimateTargetClass(bean), List.of(Scheduled.class))
                 && AopUtils.canApply(POINTCUT, AopProxyUtils.ultimateTargetClass(bean))) {
             advise(outermost);
         }

@@ -1,11 +1,11 @@
 package io.coordination.spring.method;
 
 import io.coordination.Internal;
-import io.coordination.causal.Inbox;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.internal.advice.AnnotatedBeans;
 import io.coordination.spring.internal.advice.AnnotatedMethodAdvisor;
 import io.coordination.spring.internal.advice.AnnotatedMethods;
 import io.coordination.spring.internal.advice.AnnotationValidator;
@@ -20,7 +20,6 @@ import io.coordination.spring.internal.operation.DurableMethods;
 import io.coordination.spring.internal.transaction.TransactionManagers;
 import io.coordination.spring.job.ScheduledCalls;
 import io.r2dbc.spi.ConnectionFactory;
-import jakarta.validation.executable.ExecutableValidator;
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -102,24 +101,21 @@ public final class AnnotatedMethodsConfiguration {
 
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static AnnotationValidator coordinationAnnotationValidator(
+    static AnnotatedBeans coordinationAnnotatedBeans(
             ConfigurableListableBeanFactory beans,
-            AnnotatedMethods methods,
-            ConfiguredLocks configuredLocks,
-            ObjectProvider<Inbox> inboxes) {
-        return new AnnotationValidator(beans, methods, configuredLocks, new ListenerMethods(beans, inboxes));
+            ObjectProvider<AnnotatedMethods> methods,
+            ObjectProvider<ConfiguredLocks> configuredLocks) {
+        return new AnnotatedBeans(
+                beans,
+                () -> new AnnotationValidator(
+                        beans, methods.getObject(), configuredLocks.getObject(), new ListenerMethods(beans)));
     }
 
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(ExecutableValidator.class)
+    @Bean
+    @ConditionalOnClass(name = "jakarta.validation.executable.ExecutableValidator")
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static class Validation {
-
-        @Bean
-        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static ValidationOrderPostProcessor coordinationValidationFirst() {
-            return new ValidationOrderPostProcessor();
-        }
+    static ValidationOrderPostProcessor coordinationValidationFirst() {
+        return new ValidationOrderPostProcessor();
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -4,10 +4,10 @@ import io.coordination.annotation.LeaderOnly.Elsewhere
 import io.coordination.election.NotLeaderException
 import io.coordination.job.JobTick
 import io.coordination.lock.LockNotAcquiredException
-import io.coordination.spring.job.ScheduledCall
 import io.coordination.spring.internal.advice.AnnotatedMethod
 import io.coordination.spring.internal.job.JobMethod
 import io.coordination.spring.internal.lock.LeaseContext
+import io.coordination.spring.job.ScheduledCall
 import java.util.concurrent.CompletableFuture
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.Dispatchers

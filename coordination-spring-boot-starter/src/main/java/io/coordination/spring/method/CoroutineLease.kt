@@ -4,8 +4,8 @@ import io.coordination.lock.DistributedLockManager
 import io.coordination.lock.Lease
 import io.coordination.lock.LeaseLostException
 import io.coordination.lock.LockSet
-import io.coordination.spring.internal.lock.LostLeases
 import io.coordination.spring.internal.lock.LeaseContext
+import io.coordination.spring.internal.lock.LostLeases
 import io.coordination.spring.internal.lock.SubscriptionLease
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.NonCancellable

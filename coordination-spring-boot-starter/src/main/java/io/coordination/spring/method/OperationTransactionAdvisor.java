@@ -5,6 +5,7 @@ import io.coordination.annotation.AtomicOperation;
 import io.coordination.journal.DurableOperations;
 import io.coordination.spring.internal.advice.AnnotatedMethodAdvisor;
 import io.coordination.spring.internal.advice.AnnotatedMethods;
+import io.coordination.spring.internal.annotation.AnnotationAttributes;
 import io.coordination.spring.internal.annotation.Mocks;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public final class OperationTransactionAdvisor extends AbstractPointcutAdvisor {
         public boolean matches(Method method, Class<?> targetClass) {
             Method specific = AopUtils.getMostSpecificMethod(method, targetClass);
             AtomicOperation operation =
-                    AnnotatedMethods.findAnnotation(specific, AtomicOperation.class, new ArrayList<>());
+                    AnnotationAttributes.findAnnotation(specific, AtomicOperation.class, new ArrayList<>());
             return operation != null
                     && (operation.durable()
                             || new AnnotationTransactionAttributeSource(false)

@@ -4,8 +4,8 @@ import io.coordination.job.JobTick
 import io.coordination.lock.Lease
 import io.coordination.lock.LeaseState
 import io.coordination.operation.OperationContext
-import io.coordination.spring.job.ScheduledCall
 import io.coordination.spring.internal.lock.LeaseContext
+import io.coordination.spring.job.ScheduledCall
 import kotlin.coroutines.AbstractCoroutineContextElement
 import kotlin.coroutines.CoroutineContext
 import kotlinx.coroutines.ThreadContextElement

@@ -8,6 +8,7 @@ import io.coordination.election.Leader;
 import io.coordination.lock.FencingToken;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The meters for elections, tagged with {@code group}. */
@@ -22,6 +23,10 @@ public final class ElectionMeters implements ElectionObserver {
         coordinator
                 .groups()
                 .forEach(status -> bind(electionMeters.with("group", status.group()), coordinator, status.group()));
+    }
+
+    void bindGroup(InstanceCoordinator coordinator, String group) {
+        bind(Objects.requireNonNull(meters).with("group", group), coordinator, group);
     }
 
     private static void bind(Meters meters, InstanceCoordinator coordinator, String group) {

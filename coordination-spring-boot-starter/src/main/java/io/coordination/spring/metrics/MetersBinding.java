@@ -14,6 +14,7 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.redis.RedisWakeUps;
 import io.coordination.spring.internal.cache.CoordinatedCaches;
+import io.coordination.spring.internal.election.ElectionRuntime;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.state.AtomicStateManager;
@@ -89,9 +90,11 @@ public final class MetersBinding implements SmartInitializingSingleton {
             CacheMeters.bind(beans.getBean(CoordinatedCaches.class), registry);
         }
         bindMessages(registry);
-        whenUsed(
-                InstanceCoordinator.class,
-                bean -> beans.getBean(ElectionMeters.class).bindTo(registry, bean));
+        whenUsed(InstanceCoordinator.class, bean -> {
+            ElectionMeters meters = beans.getBean(ElectionMeters.class);
+            meters.bindTo(registry, bean);
+            whenUsed(ElectionRuntime.class, elections -> elections.onJoin(group -> meters.bindGroup(bean, group)));
+        });
     }
 
     private void bindMessages(MeterRegistry registry) {

@@ -102,7 +102,7 @@ class AheadOfTimeTests {
         compile(folder, classPath);
 
         assertThat(IsolatedClassPath.call(classPath, SmallApplication.class, "generatedBeans"))
-                .contains("coordinationLockManagerLifecycle");
+                .contains("coordinationLockRuntime");
     }
 
     @Test

@@ -48,7 +48,7 @@ class GracefulShutdownTests {
      * checked.
      */
     private static final Pattern WARNING =
-            Pattern.compile(" (WARN|ERROR) .*(coordination\\.causal|MessageSubscribers|is shutting down)");
+            Pattern.compile(" (WARN|ERROR) .*(coordination\\.causal|MessageRuntime|is shutting down)");
 
     @RegisterExtension
     final StoreBackedInstances instances = new StoreBackedInstances();

@@ -71,7 +71,7 @@ class JdbcLocksAutoConfigurationTests {
         contextRunner
                 .withInitializer(
                         app -> app.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
-                .run(app -> assertThat(app.getBeanFactory().containsSingleton("coordinationLockTableSweeper"))
+                .run(app -> assertThat(app.getBeanFactory().containsSingleton("coordinationJdbcLockRuntime"))
                         .isTrue());
     }
 

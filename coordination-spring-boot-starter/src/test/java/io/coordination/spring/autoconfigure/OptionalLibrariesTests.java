@@ -118,10 +118,10 @@ class OptionalLibrariesTests {
                         CACHES,
                         ADAPTERS)))
                 .contains(
-                        "coordinationLockManagerLifecycle",
-                        "coordinationOperationExecutorLifecycle",
+                        "coordinationLockRuntime",
+                        "coordinationOperationRuntime",
                         "coordinationOperationLogKeys",
-                        "coordinationMessagesLifecycle")
+                        "coordinationMessageRuntime")
                 .doesNotContain("coordinationObservedOperations");
     }
 

@@ -22,7 +22,7 @@ import java.util.function.Function;
  * @param usedAt SQL for the minimum of {@code used_at}
  * @param digest SQL for the name of the advisory lock of the row {@code asked}
  */
-public record FencedGrant(TakeRules rules, String table, String usedAt, Sql digest) {
+record FencedGrant(TakeRules rules, String table, String usedAt, Sql digest) {
 
     /**
      * @param begin begins the transaction; empty if the round trip is one by itself

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /** The statements of locks that differ between databases. */
-public interface LockDialect {
+public sealed interface LockDialect permits PostgresLockDialect, MySqlLockDialect, LockDialect.H2 {
 
     static LockDialect of(Dialect dialect) {
         if (dialect instanceof PostgresDialect) {

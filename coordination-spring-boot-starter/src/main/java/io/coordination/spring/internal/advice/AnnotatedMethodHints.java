@@ -3,6 +3,7 @@ package io.coordination.spring.internal.advice;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.CausalListener;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
+import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.annotation.CallExpression;
 import io.coordination.spring.internal.annotation.CallRoot;
 import io.coordination.spring.internal.annotation.PropertyPath;
@@ -39,7 +40,7 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
     @Override
     public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
         Class<?> type = ClassUtils.getUserClass(bean.getBeanClass());
-        Set<Method> methods = AnnotatedMethods.findIn(type);
+        Set<Method> methods = AnnotationIndex.find(type, AnnotatedMethods.ANNOTATIONS);
         if (methods.isEmpty()) {
             return null;
         }

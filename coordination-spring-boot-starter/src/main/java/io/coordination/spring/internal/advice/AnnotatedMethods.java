@@ -8,6 +8,7 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
+import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.annotation.MethodNames;
 import io.coordination.spring.internal.annotation.Mocks;
@@ -34,27 +35,17 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.MethodClassKey;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationConfigurationException;
-import org.springframework.core.annotation.AnnotationUtils;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Parses annotated methods. All of them are parsed at startup to report every problem, and each is parsed again on its
@@ -64,7 +55,7 @@ public final class AnnotatedMethods implements JobFinder {
 
     private static final List<Class<? extends Annotation>> INTERCEPTED_ANNOTATIONS =
             List.of(WithLock.class, AtomicOperation.class, LeaderOnly.class);
-    private static final List<Class<? extends Annotation>> ANNOTATIONS =
+    static final List<Class<? extends Annotation>> ANNOTATIONS =
             List.of(WithLock.class, AtomicOperation.class, LeaderOnly.class, CausalListener.class);
 
     private final Map<MethodClassKey, MethodCall> calls = new ConcurrentHashMap<>();
@@ -214,9 +205,11 @@ public final class AnnotatedMethods implements JobFinder {
     AnnotatedMethod read(Method method, Class<?> targetClass, List<String> problems) {
         int initialProblemCount = problems.size();
         List<WithLock> lockAnnotations = Objects.requireNonNullElse(
-                findOrReportConflict(() -> DeclaredLock.findAnnotations(method), problems), List.of());
-        AtomicOperation operationAnnotation = findAnnotation(method, AtomicOperation.class, problems);
-        LeaderOnly leaderOnly = findAnnotation(method, LeaderOnly.class, problems);
+                AnnotationAttributes.findOrReportConflict(() -> DeclaredLock.findAnnotations(method), problems),
+                List.of());
+        AtomicOperation operationAnnotation =
+                AnnotationAttributes.findAnnotation(method, AtomicOperation.class, problems);
+        LeaderOnly leaderOnly = AnnotationAttributes.findAnnotation(method, LeaderOnly.class, problems);
         if (lockAnnotations.isEmpty() && operationAnnotation == null && leaderOnly == null) {
             if (problems.size() == initialProblemCount) {
                 problems.add("the method is not annotated.");
@@ -261,48 +254,12 @@ public final class AnnotatedMethods implements JobFinder {
                 : new AnnotatedMethod(null, null, null, null, declaration);
     }
 
-    /**
-     * Returns the annotation merged with its composed annotations, or null if it is absent or has conflicting
-     * attributes.
-     */
-    public static <A extends Annotation> @Nullable A findAnnotation(
-            Method method, Class<A> type, List<String> problems) {
-        return findOrReportConflict(() -> AnnotatedElementUtils.findMergedAnnotation(method, type), problems);
-    }
-
-    private static <T> @Nullable T findOrReportConflict(Supplier<@Nullable T> search, List<String> problems) {
-        try {
-            return search.get();
-        } catch (AnnotationConfigurationException conflict) {
-            problems.add("the annotation has conflicting attributes: " + conflict.getMessage());
-            return null;
-        }
-    }
-
-    /** Finds the annotated methods of a type, including those annotated only on an interface. */
-    static Set<Method> findIn(Class<?> type) {
-        if (ProxyMethod.isGeneratedImplementation(type)) {
-            return Arrays.stream(type.getInterfaces())
-                    .flatMap(interfaceType -> findIn(interfaceType).stream())
-                    .collect(Collectors.toSet());
-        }
-        return isCandidate(type)
-                ? MethodIntrospector.selectMethods(
-                        type, (ReflectionUtils.MethodFilter) method -> hasAnyAnnotation(ANNOTATIONS, method))
-                : Set.of();
-    }
-
-    /** Returns false for classes that cannot carry our annotations, such as JDK classes. */
+    /** Whether the class may have an intercepted method. */
     public static boolean isCandidate(Class<?> type) {
-        return AnnotationUtils.isCandidateClass(type, ANNOTATIONS);
+        return AnnotationIndex.contains(type, INTERCEPTED_ANNOTATIONS);
     }
 
     static boolean isIntercepted(Method method) {
-        return hasAnyAnnotation(INTERCEPTED_ANNOTATIONS, method);
-    }
-
-    private static boolean hasAnyAnnotation(List<Class<? extends Annotation>> annotations, Method method) {
-        // Unlike AnnotatedElementUtils, this also finds repeated annotations
-        return annotations.stream().anyMatch(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)::isPresent);
+        return AnnotationIndex.isPresent(method, INTERCEPTED_ANNOTATIONS);
     }
 }

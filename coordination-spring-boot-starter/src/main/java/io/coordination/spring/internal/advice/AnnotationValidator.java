@@ -3,9 +3,8 @@ package io.coordination.spring.internal.advice;
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.internal.annotation.AnnotatedBean;
 import io.coordination.spring.internal.annotation.MethodNames;
-import io.coordination.spring.internal.annotation.Mocks;
-import io.coordination.spring.internal.annotation.ProxyMethod;
 import io.coordination.spring.internal.annotation.Signatures;
 import io.coordination.spring.internal.lifecycle.StarterBeans;
 import io.coordination.spring.internal.lock.DeclaredLock;
@@ -24,22 +23,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.util.ClassUtils;
 
 /**
- * Validates the annotated methods of all beans at startup, including lazy beans, without instantiating them. It either
- * fails with a list of all problems, or reports the lock names to each {@link LockNameListener} and registers the
- * message listeners.
+ * Validates annotated methods, and registers them with their features. At startup, it fails with a list of all
+ * problems. Not thread-safe.
  */
-public final class AnnotationValidator implements SmartInitializingSingleton {
+public final class AnnotationValidator {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -47,7 +40,7 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
     private final AnnotatedMethods annotatedMethods;
     private final ConfiguredLocks configuredLocks;
     private final ListenerMethods listeners;
-    private final DefaultNames defaultNames;
+    private final DefaultNames defaultNames = new DefaultNames();
     private final PermitCountValidator permitValidator = new PermitCountValidator();
     private final OperationGraph operationGraph = new OperationGraph();
     private final List<String> annotatedBeans = new ArrayList<>();
@@ -64,17 +57,10 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
         this.annotatedMethods = annotatedMethods;
         this.configuredLocks = configuredLocks;
         this.listeners = listeners;
-        this.defaultNames = new DefaultNames(beans);
     }
 
-    @Override
-    public void afterSingletonsInstantiated() {
-        for (String beanName : beans.getBeanNamesForType(Object.class, true, false)) {
-            Class<?> type = resolveBeanClass(beanName);
-            if (type != null) {
-                check(beanName, type);
-            }
-        }
+    /** Called at startup, when all beans have been checked. */
+    void finish() {
         DestructionOrder.register(beans, annotatedBeans);
         problems.addAll(operationGraph.problems());
         problems.addAll(configuredLocks.variables().findAmbiguities(lockNames));
@@ -98,6 +84,33 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
                         name));
     }
 
+    /** A problem is only logged, because it must not make the other methods of the bean unusable. */
+    void registerLate(AnnotatedBean bean) {
+        boolean hadJobs = annotatedMethods.expectsJobs();
+        try {
+            check(bean);
+            listeners.register();
+        } catch (RuntimeException failure) {
+            problems.add(failure.toString());
+        }
+        if (!hadJobs && annotatedMethods.expectsJobs()) {
+            problems.add(
+                    "its job was unknown at startup, so it only takes the lock, and each instance may run a tick.");
+        }
+        if (!problems.isEmpty()) {
+            log.error(
+                    "Annotations of the bean \"{}\" do not work. Declare it by its class, and correct this: {}",
+                    bean.name(),
+                    problems);
+        } else if (bean.methods().stream()
+                .anyMatch(method -> AnnotatedElementUtils.hasAnnotation(method, CausalListener.class))) {
+            log.warn(
+                    "The listeners of the bean \"{}\" get only the messages from now on, because its class was unknown at"
+                            + " startup. Declare it by its class.",
+                    bean.name());
+        }
+    }
+
     /** Operations look up their executor on the first call, which is too late to create the starter's own, or to report an ambiguous one. */
     private void checkExecutors() {
         if (operationGraph.firstLocation() == null) {
@@ -114,41 +127,16 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
         }
     }
 
-    private @Nullable Class<?> resolveBeanClass(String beanName) {
-        // For scoped beans, the lock is applied to the target bean, not to the scoped proxy
-        if (beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(beanName))
-                || beanName.startsWith("org.springframework.")
-                || StarterBeans.contains(beans, beanName)) {
-            return null;
-        }
-        Class<?> type;
-        try {
-            type = AutoProxyUtils.determineTargetClass(beans, beanName);
-        } catch (RuntimeException | LinkageError ex) {
-            log.debug(
-                    "Cannot determine the class of bean {}; its methods will be checked when they are called",
-                    beanName,
-                    ex);
-            return null;
-        }
-        if (type == null || type.getName().startsWith("org.springframework.")) {
-            return null;
-        }
-        return ClassUtils.getUserClass(type);
-    }
-
-    private void check(String beanName, Class<?> type) {
-        Set<Method> methods = AnnotatedMethods.findIn(type);
-        if (methods.isEmpty() || Mocks.isMock(ProxyMethod.getUltimateTarget(beans.getSingleton(beanName)))) {
-            return;
-        }
+    void check(AnnotatedBean bean) {
+        String beanName = bean.name();
+        Class<?> type = bean.type();
         annotatedBeans.add(beanName);
         Map<Method, SelfInvocations.Annotations> intercepted = new HashMap<>();
-        for (Method method : methods) {
+        for (Method method : bean.methods()) {
             String location = "bean \"" + beanName + "\", " + MethodNames.describe(method, type);
             List<String> methodProblems = new ArrayList<>();
             if (AnnotatedMethods.isIntercepted(method)) {
-                String violation = new InterceptionRules(beans).findProblem(method, type, beanName);
+                String violation = new InterceptionRules(beans).findProblem(method, bean);
                 if (violation != null) {
                     methodProblems.add(violation);
                 }
@@ -161,9 +149,9 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
                 if (methodProblems.isEmpty()) {
                     intercepted.put(method, annotated.summarize(method, type));
                 }
-                InactiveAnnotations.warnIfNotScheduled(method, location, beans);
+                InactiveAnnotations.warnIfNotScheduled(bean, method, location, beans);
                 annotatedMethods.validateFencing(annotated, method, type, methodProblems);
-                defaultNames.check(annotated, method, beanName, location, methodProblems);
+                defaultNames.check(annotated, method, bean, location, methodProblems);
                 DurableMethod durable = annotated.operation() == null
                         ? null
                         : annotated.operation().durable();
@@ -175,7 +163,7 @@ public final class AnnotationValidator implements SmartInitializingSingleton {
                 }
             }
             if (AnnotatedElementUtils.hasAnnotation(method, CausalListener.class)) {
-                listeners.read(beanName, type, method, location, methodProblems);
+                listeners.read(bean, method, location, methodProblems);
             }
             methodProblems.forEach(problem -> problems.add(location + ": " + problem));
         }

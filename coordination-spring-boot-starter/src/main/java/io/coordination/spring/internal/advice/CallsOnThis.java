@@ -56,8 +56,9 @@ final class CallsOnThis {
             hierarchy.add(current);
         }
         hierarchy.addAll(ClassUtils.getAllInterfacesForClassAsSet(type));
-        hierarchy.removeIf(member ->
-                member.getName().startsWith("java.") || member.getName().startsWith("org.springframework."));
+        hierarchy.removeIf(member -> member.getName().startsWith("java.")
+                || member.getName().startsWith("org.springframework.")
+                        && member.getProtectionDomain() != type.getProtectionDomain());
         hierarchy.forEach(member -> hierarchyNames.add(Type.getInternalName(member)));
     }
 
@@ -174,7 +175,7 @@ final class CallsOnThis {
         }
     }
 
-    private static void visit(ClassReader reader, BiFunction<String, Integer, @Nullable MethodVisitor> methods) {
+    static void visit(ClassReader reader, BiFunction<String, Integer, @Nullable MethodVisitor> methods) {
         reader.accept(
                 new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
                     @Override

@@ -1,8 +1,8 @@
 package io.coordination.spring.internal.advice;
 
 import io.coordination.annotation.AtomicOperation;
+import io.coordination.spring.internal.annotation.AnnotatedBean;
 import io.coordination.spring.internal.annotation.MethodNames;
-import io.coordination.spring.internal.annotation.ProxyMethod;
 import io.coordination.spring.internal.lock.DeclaredLock;
 import io.coordination.spring.internal.lock.LockedMethod;
 import io.coordination.spring.internal.operation.OperationMethod;
@@ -14,14 +14,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
  * Detects different beans whose locks or operations have the same default name. A default name contains the simple
  * class name, which need not be unique, and several beans may inherit the same method.
  */
-public final class DefaultNames {
+final class DefaultNames {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -39,23 +38,18 @@ public final class DefaultNames {
         }
     }
 
-    private final ConfigurableListableBeanFactory beans;
     private final Map<String, Usage> locks = new HashMap<>();
     private final Map<String, Usage> operations = new HashMap<>();
-
-    public DefaultNames(ConfigurableListableBeanFactory beans) {
-        this.beans = beans;
-    }
 
     /**
      * Reports a problem if two beans share a default name and one could prevent the other from running. Only logs a
      * warning if one would merely wait for the other.
      */
     public void check(
-            AnnotatedMethod annotated, Method method, String beanName, String location, List<String> problems) {
+            AnnotatedMethod annotated, Method method, AnnotatedBean bean, String location, List<String> problems) {
         LockedMethod lock = annotated.lock();
-        Object target = ProxyMethod.getUltimateTarget(beans.getSingleton(beanName));
-        Usage usage = new Usage(beanName, target, location, lock != null && lock.mayWait());
+
+        Usage usage = new Usage(bean.name(), bean.target(), location, lock != null && lock.mayWait());
         if (annotated.declaredLocks().stream().anyMatch(DeclaredLock::hasDefaultName)) {
             String name = MethodNames.defaultName(method);
             Usage other = findConflict(locks, name, usage);

@@ -1,10 +1,12 @@
 package io.coordination.spring.internal.advice;
 
 import io.coordination.annotation.WithLock;
-import io.coordination.spring.internal.annotation.BeanAnnotations;
+import io.coordination.spring.internal.annotation.AnnotatedBean;
+import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.annotation.MethodNames;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,14 +14,12 @@ import org.springframework.aop.Advisor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
-import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ClassUtils;
 
 /** Warns about annotations that nothing in the application acts on. */
-public final class InactiveAnnotations {
+final class InactiveAnnotations {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
 
@@ -28,12 +28,18 @@ public final class InactiveAnnotations {
     private InactiveAnnotations() {}
 
     /** @param method a method with an annotation of the starter */
-    public static void warnIfNotScheduled(Method method, String location, ListableBeanFactory beans) {
-        MergedAnnotations annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
-        if ((annotations.isPresent(Scheduled.class) || annotations.isPresent(Schedules.class))
-                && beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false, false).length == 0) {
+    public static void warnIfNotScheduled(
+            AnnotatedBean bean, Method method, String location, ListableBeanFactory beans) {
+        if (!AnnotationIndex.isPresent(method, List.of(Scheduled.class))) {
+            return;
+        }
+        if (beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false, false).length == 0) {
             log.warn(
                     "{}: this job never runs, because scheduling is not enabled. Add @EnableScheduling to a configuration class.",
+                    location);
+        } else if (bean.instance() == null) {
+            log.warn(
+                    "{}: this job does not run until its bean is first used. Make it a singleton that is not lazy.",
                     location);
         }
     }
@@ -45,7 +51,7 @@ public final class InactiveAnnotations {
         }
         Class<? extends Annotation> annotation =
                 ClassUtils.resolveClassName(SHEDLOCK_ANNOTATION, loader).asSubclass(Annotation.class);
-        for (Method method : BeanAnnotations.findByMethod(beans, annotation).keySet()) {
+        for (Method method : AnnotationIndex.findInBeans(beans, List.of(annotation))) {
             if (!AnnotatedElementUtils.hasAnnotation(method, WithLock.class)) {
                 log.warn(
                         "{} has ShedLock's @SchedulerLock, but ShedLock is not enabled, so it runs on every instance without a lock. Import io.coordination.annotation.SchedulerLock instead, or add @EnableSchedulerLock.",

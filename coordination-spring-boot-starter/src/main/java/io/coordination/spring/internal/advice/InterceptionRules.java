@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.advice;
 
+import io.coordination.spring.internal.annotation.AnnotatedBean;
 import io.coordination.spring.internal.annotation.ProxyMethod;
 import java.io.Closeable;
 import java.lang.reflect.Method;
@@ -8,25 +9,25 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyConfig;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.Aware;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
 /** Checks whether Spring's proxies can intercept a method. */
-public record InterceptionRules(ConfigurableListableBeanFactory beans) {
+record InterceptionRules(ConfigurableListableBeanFactory beans) {
 
     /** The name of the singleton in which Spring tracks the beans that a test overrides. */
     private static final String BEAN_OVERRIDE_REGISTRY =
             "org.springframework.test.context.bean.override.internalBeanOverrideRegistry";
 
     /** Returns the reason why calls to the method bypass the advice, or null if they are intercepted. */
-    public @Nullable String findProblem(Method method, Class<?> targetClass, String beanName) {
+    public @Nullable String findProblem(Method method, AnnotatedBean annotated) {
         int modifiers = method.getModifiers();
         if (Modifier.isPrivate(modifiers)) {
             return "a private method cannot be intercepted. Make it public.";
@@ -34,14 +35,16 @@ public record InterceptionRules(ConfigurableListableBeanFactory beans) {
         if (Modifier.isStatic(modifiers)) {
             return "a static method cannot be intercepted. Make it an instance method.";
         }
-        Object bean = beans.getSingleton(beanName);
-        if (bean instanceof FactoryBean) {
-            bean = null;
-        }
+        Class<?> targetClass = annotated.type();
+        Object bean = annotated.instance();
         if (bean != null && !mayHaveAdvice(bean)) {
             if (beans.containsSingleton(BEAN_OVERRIDE_REGISTRY)) {
                 // The bean may have been overridden, for example by @TestBean, in which case Spring creates no proxy
                 return null;
+            }
+            if (AopUtils.isJdkDynamicProxy(bean) && !AnnotatedMethods.isCandidate(bean.getClass())) {
+                return "the bean is a proxy that hides this method from the advice. Move the annotation to the interface,"
+                        + " or make the target of the proxy a bean.";
             }
             // Prefer the more specific cause if the class or method is final
             String classProblem = findClassProxyProblem(method, targetClass);
@@ -52,16 +55,17 @@ public record InterceptionRules(ConfigurableListableBeanFactory beans) {
                             + " of one, or inject it lazily with an ObjectProvider.";
         }
         boolean usesJdkProxy =
-                bean == null ? isProxiedByInterfaces(targetClass, beanName) : AopUtils.isJdkDynamicProxy(bean);
+                bean == null ? isProxiedByInterfaces(targetClass, annotated.name()) : AopUtils.isJdkDynamicProxy(bean);
         return usesJdkProxy
                 ? findInterfaceProxyProblem(method, targetClass)
                 : findClassProxyProblem(method, targetClass);
     }
 
     /** Also returns true for an opaque proxy, which does not expose its advisors. */
-    private static boolean mayHaveAdvice(Object bean) {
+    private static boolean mayHaveAdvice(@Nullable Object bean) {
         return bean instanceof Advised advised
                 ? Arrays.stream(advised.getAdvisors()).anyMatch(AnnotatedMethodAdvisor.class::isInstance)
+                        || mayHaveAdvice(AopProxyUtils.getSingletonTarget(bean))
                 : AopUtils.isAopProxy(bean);
     }
 
@@ -88,6 +92,9 @@ public record InterceptionRules(ConfigurableListableBeanFactory beans) {
     }
 
     private boolean isProxiedByInterfaces(Class<?> targetClass, String beanName) {
+        if (targetClass.isInterface() || ProxyMethod.isGeneratedImplementation(targetClass)) {
+            return true;
+        }
         if (AutoProxyUtils.shouldProxyTargetClass(beans, beanName)
                 || beans.getBean(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME, ProxyConfig.class)
                         .isProxyTargetClass()) {

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Warns about a bean that calls its own annotated method, because such a call bypasses the proxy. */
-public final class SelfInvocations {
+final class SelfInvocations {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 

@@ -1,6 +1,7 @@
 package io.coordination.spring.internal.annotation;
 
 import io.coordination.spring.settings.Quantities;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -12,6 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationConfigurationException;
 
 /**
  * Reads the attributes of an annotation on one method. An invalid attribute is added to the problems and treated as
@@ -123,6 +126,24 @@ public record AnnotationAttributes(
             return factory.get();
         } catch (IllegalArgumentException invalid) {
             problems.add(prefix + invalid.getMessage());
+            return null;
+        }
+    }
+
+    /**
+     * Returns the annotation merged with its composed annotations, or null if it is absent or has conflicting
+     * attributes.
+     */
+    public static <A extends Annotation> @Nullable A findAnnotation(
+            Method method, Class<A> type, List<String> problems) {
+        return findOrReportConflict(() -> AnnotatedElementUtils.findMergedAnnotation(method, type), problems);
+    }
+
+    public static <T> @Nullable T findOrReportConflict(Supplier<@Nullable T> search, List<String> problems) {
+        try {
+            return search.get();
+        } catch (AnnotationConfigurationException conflict) {
+            problems.add("the annotation has conflicting attributes: " + conflict.getMessage());
             return null;
         }
     }

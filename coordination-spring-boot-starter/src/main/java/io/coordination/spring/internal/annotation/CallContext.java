@@ -27,7 +27,7 @@ import org.springframework.expression.spel.support.StandardEvaluationContext;
  * the call. Spring's own context copies the arguments into a map on every call, which would cost more than acquiring
  * the lock.
  */
-public record CallContext(
+record CallContext(
         EvaluationContext sharedContext, Map<String, Integer> argumentIndexes, MethodInvocation call, TypedValue root)
         implements EvaluationContext {
 

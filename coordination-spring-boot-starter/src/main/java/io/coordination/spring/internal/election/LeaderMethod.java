@@ -92,6 +92,7 @@ public record LeaderMethod(
                     + ". Return void or Optional, or set elsewhere to FAIL on the method.");
         }
         if (problems.isEmpty()) {
+            attributes.beans().getBeanProvider(ElectionRuntime.class).ifUnique(elections -> elections.join(group));
             // Fails for an unknown group
             attributes.tryCreate("", () -> coordinator.get().status(group));
         }

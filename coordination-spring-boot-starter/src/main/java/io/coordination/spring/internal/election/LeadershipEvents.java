@@ -22,7 +22,7 @@ import org.springframework.context.ApplicationEventPublisher;
  * case, {@link LeadershipRevoked} is published ahead of the delayed events. It is published a second time in its
  * regular order, because the listeners after the slow one have not yet received {@link LeadershipGranted}.
  */
-public final class LeadershipEvents {
+final class LeadershipEvents {
 
     private static final long MIN_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MAX_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -1,5 +1,5 @@
 /**
- * Fences the transactions under locks with {@code fenced = true}. Start reading at {@code TransactionFences}. Not for
+ * Fences the transactions under locks with {@code fenced = true}. Start reading at {@code FenceRuntime}. Not for
  * applications: any release may change it.
  */
 @NullMarked

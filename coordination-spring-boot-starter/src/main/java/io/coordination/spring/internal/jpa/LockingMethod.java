@@ -52,7 +52,8 @@ record LockingMethod(String name, boolean isProxied) {
             return type.getProtectionDomain() != Lease.class.getProtectionDomain()
                     && type.getProtectionDomain() != LockingMethod.class.getProtectionDomain();
         }
-        return LIBRARY_PREFIXES.stream().noneMatch(name::startsWith);
+        return name.startsWith("org.springframework.samples.")
+                || LIBRARY_PREFIXES.stream().noneMatch(name::startsWith);
     }
 
     private static Class<?> resolveDeclaringType(Class<?> type, String method) {

@@ -20,7 +20,7 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    private final StaleReadWarnings warnings;
+    public final StaleReadWarnings warnings;
 
     public TransactionSnapshotChecker(StaleReadWarnings warnings) {
         this.warnings = warnings;

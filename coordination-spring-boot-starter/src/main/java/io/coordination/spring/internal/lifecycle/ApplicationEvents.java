@@ -6,7 +6,6 @@ import io.coordination.causal.MessageObserver.MemberLeft;
 import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.channel.MemberChange;
 import io.coordination.connection.ConnectionStatus;
-import io.coordination.election.GroupStatus;
 import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LockObserver;
 import io.coordination.operation.OperationObserver;
@@ -17,7 +16,6 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.event.OperationsStalled;
 import io.coordination.spring.event.RollbackFailed;
 import io.coordination.spring.event.StateChanged;
-import io.coordination.spring.internal.election.LeadershipEvents;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateObserver;
 import io.coordination.state.TransitionRecord;
@@ -115,10 +113,6 @@ public final class ApplicationEvents implements LockObserver, OperationObserver,
     /** Publishes on the calling thread, with this object as the source. */
     public void publishReadiness(ReadinessState state) {
         AvailabilityChangeEvent.publish(publisher, this, state);
-    }
-
-    public LeadershipEvents createLeadershipEvents(GroupStatus group) {
-        return new LeadershipEvents(group.group(), group.settings().stopWithin(), publisher);
     }
 
     private void publish(Object event) {

@@ -6,20 +6,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.event.ContextClosedEvent;
 
 /**
  * Starts and stops one coordination component with the application, in its {@link Phases phase}. Spring waits for the
  * stop to complete, up to its timeout per shutdown phase. A context that is paused or stopped, but not closed, may be
  * restarted.
  */
-public final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
+public final class CoordinationLifecycle implements SmartLifecycle {
 
     private final int phase;
-    private final ApplicationContext context;
+
     private Runnable firstStartAction = () -> {};
     private Runnable everyStartAction = () -> {};
     private BooleanSupplier keepAliveCondition = () -> false;
@@ -43,9 +40,9 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
 
     private boolean isPauseable = true;
 
-    public CoordinationLifecycle(int phase, ApplicationContext context) {
+    CoordinationLifecycle(int phase) {
         this.phase = phase;
-        this.context = context;
+
         gate.open();
     }
 
@@ -80,6 +77,11 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
         return this;
     }
 
+    /** Sets the action for both a pause and the close. */
+    public CoordinationLifecycle onStop(Supplier<? extends CompletionStage<?>> action) {
+        return onPause(action).onClose(action);
+    }
+
     public CoordinationLifecycle onPause(Supplier<? extends CompletionStage<?>> action) {
         pauseAction = action;
         return this;
@@ -102,14 +104,10 @@ public final class CoordinationLifecycle implements SmartLifecycle, ApplicationL
         return this;
     }
 
-    @Override
-    public void onApplicationEvent(ContextClosedEvent event) {
-        // Child contexts, such as the management context, propagate their events to this context
-        if (event.getApplicationContext().equals(context)) {
-            closing = true;
-            if (isComponentRunning) {
-                closingAction.run();
-            }
+    void beginClosing() {
+        closing = true;
+        if (isComponentRunning) {
+            closingAction.run();
         }
     }
 

@@ -18,8 +18,6 @@ import org.slf4j.event.Level;
  * Holds back the start of {@linkplain CoordinationLifecycle components} until they are needed. They then start in the order of their phases. A gate never closes again. Thread-safe.
  *
  * <p>A start that fails is repeated, so it must do whatever can fail before it has any lasting effect.
- *
- * <p>The bean of this type is the gate of the links, and of the components that use them.
  */
 public final class StartGate {
 
@@ -42,18 +40,6 @@ public final class StartGate {
 
     /** While the context stops, a start that has failed is not repeated, because each attempt would delay the stop. */
     private volatile boolean isStopping;
-
-    /** Returns a gate that opens when the application uses the bean of this type. */
-    public static StartGate openedBy(Class<?> type, UsedBeans beans) {
-        StartGate gate = new StartGate();
-        // There may be several beans of the type
-        if (beans.isUsed(type)) {
-            gate.open();
-        } else {
-            beans.whenUsed(type, bean -> gate.open());
-        }
-        return gate;
-    }
 
     public boolean isOpen() {
         return isOpen.get();

@@ -6,14 +6,18 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 
 /**
  * Finds the beans of the features that the application uses. With {@code coordination.on-demand}, the starter's beans are lazy, and a feature is in use once its bean has been created. Otherwise, every feature is in use. Thread-safe.
  */
-public final class UsedBeans implements BeanPostProcessor {
+public final class UsedBeans implements BeanFactoryPostProcessor, BeanPostProcessor {
 
     private final BeanFactory beans;
 
@@ -105,5 +109,36 @@ public final class UsedBeans implements BeanPostProcessor {
         }
         due.forEach(request -> request.run(bean));
         return bean;
+    }
+
+    /** Makes the beans of the starter lazy, except those that act by themselves. */
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory factory) {
+        for (String name : factory.getBeanDefinitionNames()) {
+            if (StarterBeans.contains(factory, name)
+                    && factory.getBeanDefinition(name) instanceof AbstractBeanDefinition definition
+                    && definition.getLazyInit() == null
+                    && !actsByItself(factory.getType(name, false))) {
+                definition.setLazyInit(true);
+            }
+        }
+    }
+
+    private static boolean actsByItself(@Nullable Class<?> type) {
+        return type == null
+                || Stream.of(SmartInitializingSingleton.class, FeatureRuntime.class, ApplicationListener.class)
+                        .anyMatch(eager -> eager.isAssignableFrom(type));
+    }
+
+    /** Returns a gate that opens when the application uses the bean of this type. */
+    public StartGate gateFor(Class<?> type) {
+        StartGate gate = new StartGate();
+        // There may be several beans of the type
+        if (isUsed(type)) {
+            gate.open();
+        } else {
+            whenUsed(type, bean -> gate.open());
+        }
+        return gate;
     }
 }

@@ -1,16 +1,12 @@
 package io.coordination.spring.internal.link;
 
-import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.channel.Channel;
 import io.coordination.channel.LinkException;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.Secret;
 import io.coordination.discovery.Discovery;
 import io.coordination.discovery.LinkSecurity;
-import io.coordination.election.InstanceCoordinator;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.stomp.SslBundleEngineFactory;
 import io.coordination.stomp.StompTransport;
 import java.net.InetAddress;
@@ -19,7 +15,6 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +23,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.context.ApplicationContext;
 import org.springframework.util.StringUtils;
 
 /** Sets up links to listed and discovered instances according to {@code coordination.peers}. */
@@ -91,31 +85,6 @@ public final class Links {
                             + " Set it to a local address, or remove it.",
                     e);
         }
-    }
-
-    /**
-     * Creates a lifecycle that opens the links before the application can acquire a lock, and after the beans that
-     * receive messages have been created.
-     */
-    public static CoordinationLifecycle createLifecycle(ApplicationContext context, Runnable open) {
-        return new CoordinationLifecycle(Phases.PEERS, context).onFirstStart(() -> {
-            context.getBeanProvider(PeerChannel.class).forEach(Objects::requireNonNull);
-            context.getBeanProvider(CrossInstanceSynchronizer.class).forEach(Objects::requireNonNull);
-            context.getBeanProvider(InstanceCoordinator.class).forEach(Objects::requireNonNull);
-            open.run();
-        });
-    }
-
-    /** Creates a lifecycle that closes the links and the port while the context is stopped, as a checkpoint requires. */
-    public static CoordinationLifecycle createPortLifecycle(
-            ApplicationContext context, ObjectProvider<PeerChannel> channel) {
-        return new CoordinationLifecycle(Phases.SOCKETS, context)
-                .ignoreTestPauses()
-                .onEveryStart(() -> channel.ifAvailable(PeerChannel::resume))
-                .onPause(() -> {
-                    channel.ifAvailable(PeerChannel::suspend);
-                    return CompletableFuture.completedFuture(true);
-                });
     }
 
     /** Returns the channel without making the links open, as a lookup of its bean does. Returns null if there is none. */

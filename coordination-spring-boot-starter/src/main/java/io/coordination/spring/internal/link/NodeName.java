@@ -38,6 +38,11 @@ public record NodeName(String name, @Nullable FileLock lock) implements AutoClos
         }
     }
 
+    /** Whether a default name is one of {@link HostNames#randomName}. */
+    public boolean isRandom() {
+        return name.matches(".*\\.\\d{9}");
+    }
+
     @Override
     public void close() {
         try {

@@ -15,7 +15,7 @@ import org.slf4j.event.Level;
 /**
  * Deletes the rows of locks that are no longer used. A row lets the next token rise even if the database's clock was set back, so it is kept for a day while that keeps the table small.
  */
-public final class LockTableSweeper implements AutoCloseable {
+final class LockTableSweeper implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 

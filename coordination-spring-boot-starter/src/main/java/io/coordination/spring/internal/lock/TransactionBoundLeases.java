@@ -28,7 +28,7 @@ import reactor.util.context.ContextView;
  * sequentially: if they all re-entered the lease, they would overlap, and if none did, they would wait for their own
  * transaction.
  */
-public final class TransactionBoundLeases {
+final class TransactionBoundLeases {
 
     private final TransactionSynchronizationManager transaction;
     private final Map<Resource, Lease> leases = new ConcurrentHashMap<>();

@@ -1,28 +1,23 @@
 package io.coordination.spring.internal.lock;
 
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.LockObserver;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.link.LocalInstance;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.springframework.context.ApplicationContext;
 
 /**
  * Subscribes to the store's wake-ups only while callers wait for locks, or the links need the same connection. An idle instance thus has no connection for them. Thread-safe.
  */
-public final class WakeUpSubscription implements LockObserver, AutoCloseable {
+public final class WakeUpSubscription implements AutoCloseable {
 
     /** The subscription ends after a whole interval without a waiter. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
@@ -60,8 +55,7 @@ public final class WakeUpSubscription implements LockObserver, AutoCloseable {
                 instance.scheduler());
     }
 
-    @Override
-    public void waiting(Resource resource) {
+    void onWaiter() {
         hasWaited = true;
         if (!isSubscribed) {
             task.request();
@@ -73,15 +67,12 @@ public final class WakeUpSubscription implements LockObserver, AutoCloseable {
         update(() -> isKept = true);
     }
 
-    /** Returns a lifecycle that ends the subscription while the context is stopped. */
-    public CoordinationLifecycle createLifecycle(ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.SOCKETS, context)
-                .ignoreTestPauses()
-                .onEveryStart(() -> update(() -> isSuspended = false))
-                .onPause(() -> {
-                    update(() -> isSuspended = true);
-                    return CompletableFuture.completedFuture(true);
-                });
+    void suspend() {
+        update(() -> isSuspended = true);
+    }
+
+    void resume() {
+        update(() -> isSuspended = false);
     }
 
     private void check() {
@@ -140,6 +131,6 @@ public final class WakeUpSubscription implements LockObserver, AutoCloseable {
     @Override
     public void close() {
         task.cancel();
-        update(() -> isSuspended = true);
+        suspend();
     }
 }

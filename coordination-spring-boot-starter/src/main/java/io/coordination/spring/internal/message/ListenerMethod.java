@@ -62,7 +62,10 @@ final class ListenerMethod implements MessageHandler<Object> {
 
     /** Returns the method to invoke on the bean through its proxy, or null if the proxy does not delegate the call. */
     static @Nullable Method findInvocableMethod(Object bean, Method method) {
-        return AopUtils.isAopProxy(bean) ? ProxyMethod.of(bean, method) : method;
+        if (AopUtils.isAopProxy(bean)) {
+            return ProxyMethod.of(bean, method);
+        }
+        return method.getDeclaringClass().isInstance(bean) ? method : null;
     }
 
     private record ResolvedMethod(Class<?> type, Method method) {}

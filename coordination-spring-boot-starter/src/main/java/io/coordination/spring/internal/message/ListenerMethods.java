@@ -6,7 +6,7 @@ import io.coordination.causal.MessageHandler;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
 import io.coordination.durable.OncePerApplication;
-import io.coordination.spring.internal.advice.AnnotatedMethods;
+import io.coordination.spring.internal.annotation.AnnotatedBean;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
 import io.coordination.spring.internal.annotation.CallExpression;
 import io.coordination.spring.internal.annotation.ExplicitAttributesReader;
@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.factory.FactoryBean;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
@@ -37,20 +35,19 @@ public final class ListenerMethods {
             ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", ListenerMethods.class.getClassLoader());
 
     private final ConfigurableListableBeanFactory beanFactory;
-    private final ObjectProvider<Inbox> inboxProvider;
+
     private final List<Subscriber<?>> subscribers = new ArrayList<>();
     private @Nullable Map<String, String> locations;
 
-    public ListenerMethods(ConfigurableListableBeanFactory beanFactory, ObjectProvider<Inbox> inboxProvider) {
+    public ListenerMethods(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
-        this.inboxProvider = inboxProvider;
     }
 
-    public void read(String beanName, Class<?> type, Method method, String location, List<String> problems) {
+    public void read(AnnotatedBean bean, Method method, String location, List<String> problems) {
         if (registry() == null) {
             problems.add("no messages can be delivered to it. Do not exclude CoordinationMessagesAutoConfiguration.");
         }
-        Subscriber<?> subscriber = createSubscriber(beanName, type, method, problems);
+        Subscriber<?> subscriber = createSubscriber(bean, method, problems);
         if (subscriber == null) {
             return;
         }
@@ -87,11 +84,12 @@ public final class ListenerMethods {
     }
 
     /** Returns null if the method is invalid, and adds the reasons to {@code problems}. */
-    private @Nullable Subscriber<?> createSubscriber(
-            String beanName, Class<?> targetClass, Method method, List<String> problems) {
+    private @Nullable Subscriber<?> createSubscriber(AnnotatedBean bean, Method method, List<String> problems) {
+        String beanName = bean.name();
+        Class<?> targetClass = bean.type();
         int initialProblemCount = problems.size();
-        CausalListener annotation = AnnotatedMethods.findAnnotation(method, CausalListener.class, problems);
-        String problem = findProblem(beanName, method);
+        CausalListener annotation = AnnotationAttributes.findAnnotation(method, CausalListener.class, problems);
+        String problem = findProblem(bean.instance(), method);
         if (problem != null) {
             problems.add(problem);
         }
@@ -203,7 +201,7 @@ public final class ListenerMethods {
             options = options.withAttempts(registry.defaultAttempts());
         }
         if (annotation.exactlyOnce()) {
-            Inbox inbox = inboxProvider.getIfUnique();
+            Inbox inbox = beanFactory.getBeanProvider(Inbox.class).getIfUnique();
             if (inbox != null) {
                 return options.withInbox(inbox);
             }
@@ -215,7 +213,7 @@ public final class ListenerMethods {
         return options;
     }
 
-    private @Nullable String findProblem(String beanName, Method method) {
+    private static @Nullable String findProblem(@Nullable Object bean, Method method) {
         if (Modifier.isPrivate(method.getModifiers())) {
             return "a private method would be called without the advice of the bean. Make it public.";
         }
@@ -231,9 +229,8 @@ public final class ListenerMethods {
                     + ", which would be ignored. Make it return void; the message counts as handled when the"
                     + " method returns.";
         }
-        Object bean = beanFactory.getSingleton(beanName);
-        boolean isDelegated =
-                bean == null || bean instanceof FactoryBean || ListenerMethod.findInvocableMethod(bean, method) != null;
+
+        boolean isDelegated = bean == null || ListenerMethod.findInvocableMethod(bean, method) != null;
         return isDelegated ? null : ListenerMethod.PROXY_PROBLEM;
     }
 

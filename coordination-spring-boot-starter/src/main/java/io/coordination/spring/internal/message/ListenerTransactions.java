@@ -31,7 +31,7 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.util.ClassUtils;
 
 /** Makes the transaction that records a listener's message the one that the listener's method declares. */
-public final class ListenerTransactions {
+final class ListenerTransactions {
 
     private record Handler(MessageHandler<Object> target, ListenerTransaction transaction)
             implements MessageHandler<Object>, ListenerTransaction.Declarer {

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks at startup that the payload types of the subscribers can be read completely, and told apart. */
-public record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy policy) {
+record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy policy) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.types");
 

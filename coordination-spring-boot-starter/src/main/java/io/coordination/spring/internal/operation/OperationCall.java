@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 
 /** One call of an annotated operation. */
-public final class OperationCall {
+final class OperationCall {
 
     private final OperationMethod method;
     private final ProxyMethodInvocation invocation;

@@ -15,6 +15,9 @@ import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
+import io.coordination.spring.internal.lifecycle.Lifecycles;
+import io.coordination.spring.internal.lifecycle.Phases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +38,7 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Selects the databases that hold the coordination tables. {@code coordination.jdbc.data-source} may name a separate data source for locks. The application's data and transactions then remain in its own data source.
  */
-public final class DataSources implements AutoCloseable {
+public final class DataSources implements FeatureRuntime, AutoCloseable {
 
     /** The maximum time to wait for a response from the database. */
     public static final Duration DATABASE_TIMEOUT = Duration.ofSeconds(5);
@@ -260,6 +263,16 @@ public final class DataSources implements AutoCloseable {
             throw new InvalidConfigurationPropertyValueException(
                     "coordination.store", "jdbc", String.valueOf(unsupported.getMessage()));
         }
+    }
+
+    /** Closes the connections of all features when the context stops, as a checkpoint requires. */
+    @Override
+    public void register(Lifecycles lifecycles) {
+        lifecycles
+                .add("OwnConnections", Phases.SOCKETS - 1)
+                .ignoreTestPauses()
+                .onEveryStart(ownConnections::resume)
+                .onPause(Lifecycles.immediately(ownConnections::suspend));
     }
 
     @Override

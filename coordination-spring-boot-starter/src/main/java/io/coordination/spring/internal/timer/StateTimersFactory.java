@@ -3,7 +3,7 @@ package io.coordination.spring.internal.timer;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.OncePerApplication;
-import io.coordination.spring.internal.message.MessageSubscribers;
+import io.coordination.spring.internal.message.MessageRuntime;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.internal.StateTimeout;
@@ -28,16 +28,16 @@ public record StateTimersFactory(ListableBeanFactory beans, SharedStateStore sta
         String topic = TimerName.STATE_TOPIC_PREFIX + name;
         Subscriber<String> subscriber =
                 Subscriber.of(topic, String.class, new Listener(handler)).withOptions(OncePerApplication.DEFAULTS);
-        TimerSetup setup = beans.getBean(TimerSetup.class);
-        TimerService service = setup.service();
-        JdbcStateTimers timers = new JdbcStateTimers(topic, service, states, setup.dataSource());
-        setup.requireAtStartup(() -> timers.writeAtomically(() -> true));
+        TimerRuntime runtime = beans.getBean(TimerRuntime.class);
+        TimerService service = runtime.service();
+        JdbcStateTimers timers = new JdbcStateTimers(topic, service, states, runtime.dataSource());
+        runtime.requireAtStartup(() -> timers.writeAtomically(() -> true));
         if (beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null) {
             throw new IllegalStateException("The timeouts of \"" + name + "\" need a transaction manager for the"
                     + " application's DataSource. Define one, or mark it as primary.");
         }
         service.topics.addBeforeStart(topic);
-        beans.getBean(MessageSubscribers.class).add(subscriber);
+        beans.getBean(MessageRuntime.class).subscribe(subscriber);
         return timers;
     }
 

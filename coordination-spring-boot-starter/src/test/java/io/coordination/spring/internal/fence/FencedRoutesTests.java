@@ -203,7 +203,7 @@ class FencedRoutesTests {
         try (Lease lease = shop.bean(DistributedLockManager.class).acquire(Resource.named("kept"))) {
             assertThat(isFenced(shop, Runnable::run)).isTrue();
 
-            new RequestLeases(() -> shop.bean(TransactionFences.class))
+            new RequestLeases(() -> shop.bean(FenceRuntime.class))
                     .requestDestroyed(new ServletRequestEvent(new MockServletContext(), new MockHttpServletRequest()));
 
             assertThat(isFenced(shop, Runnable::run)).isFalse();

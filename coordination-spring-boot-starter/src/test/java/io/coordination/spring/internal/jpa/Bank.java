@@ -175,8 +175,9 @@ final class Bank {
 
     EntityManagerFactory createRecordingFactory(DataSource dataSource, Map<String, Object> settings) {
         Map<String, Object> allSettings = new HashMap<>(settings);
+        List<String> recorded = statements;
         allSettings.put("hibernate.session_factory.statement_inspector", (StatementInspector) sql -> {
-            statements.add(sql);
+            recorded.add(sql);
             return sql;
         });
         return entityManagerFactory(dataSource, allSettings);

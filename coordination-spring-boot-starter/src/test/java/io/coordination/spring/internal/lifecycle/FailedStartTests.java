@@ -12,6 +12,7 @@ import io.coordination.discovery.Mailbox;
 import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.spring.internal.lifecycle.OnDemandTests.Board;
 import io.coordination.spring.internal.lifecycle.OnDemandTests.Payments;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.message.StoredTopics;
 import io.coordination.stomp.FreePort;
 import java.util.List;
@@ -148,13 +149,13 @@ class FailedStartTests {
         StoreBackedInstances.eventually(
                 () -> assertThat(publisher.getBean(StoredTopics.class).readAtStartup())
                         .contains("paid"));
-        assertThatThrownBy(publisher.getBean(StartGate.class)::openAndAwait)
+        assertThatThrownBy(publisher.getBean(LinkRuntime.class).gate::openAndAwait)
                 .rootCause()
                 .hasMessageContaining("headers");
 
         jdbc.execute("alter table coordination_outbox_log add column headers text");
 
-        publisher.getBean(StartGate.class).openAndAwait();
+        publisher.getBean(LinkRuntime.class).gate.openAndAwait();
         assertThat(publisher.getBean(CrossInstanceSynchronizer.class).tryPublish("paid", "1"))
                 .isTrue();
     }

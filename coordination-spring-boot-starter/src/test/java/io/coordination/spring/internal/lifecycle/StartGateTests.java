@@ -10,7 +10,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.util.Assert;
 
 @Tag("integration")
@@ -20,7 +19,7 @@ class StartGateTests {
     private final List<String> events = new CopyOnWriteArrayList<>();
 
     private CoordinationLifecycle holdBack(Runnable start) {
-        CoordinationLifecycle component = new CoordinationLifecycle(0, new GenericApplicationContext())
+        CoordinationLifecycle component = new CoordinationLifecycle(0)
                 .behind(gate)
                 .onFirstStart(start)
                 .onPause(() -> CompletableFuture.completedFuture(events.add("stopped")));

@@ -76,7 +76,7 @@ class MessageDefaultsTests {
     void listenersWithoutOwnAttemptsGetTheDefault() {
         ApplicationContext instance = applications.start("NONE", List.of(Listeners.class), "coordination.store=local");
 
-        assertThat(instance.getBean(MessageSubscribers.class))
+        assertThat(instance.getBean(MessageRuntime.class))
                 .extracting("subscribers", InstanceOfAssertFactories.list(Subscriber.class))
                 .map(subscriber ->
                         subscriber.name() + "=" + subscriber.options().attempts())

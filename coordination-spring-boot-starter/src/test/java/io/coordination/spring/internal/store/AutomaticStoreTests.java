@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.autoconfigure.JdbcLocksAutoConfiguration;
+import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
 import io.coordination.spring.internal.lifecycle.Applications;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -14,9 +16,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -35,6 +40,21 @@ class AutomaticStoreTests {
                 applications.start(database, List.of(Applications.Redis.class), "coordination.store=" + setting);
 
         assertThat(instance.getBean(CoordinationNode.class).store()).isEqualTo(expected);
+    }
+
+    /** Has the place of Spring Boot's own. */
+    @AutoConfiguration(after = JdbcLocksAutoConfiguration.class, before = RedisLocksAutoConfiguration.class)
+    @Import(Applications.Redis.class)
+    static class RedisAutoConfiguration {}
+
+    @ImportAutoConfiguration(RedisAutoConfiguration.class)
+    static class AutoConfiguredRedis {}
+
+    @Test
+    void autoConfiguredRedisIsChosenWithoutADataSource() {
+        ApplicationContext instance = applications.start("NONE", List.of(AutoConfiguredRedis.class));
+
+        assertThat(instance.getBean(CoordinationNode.class).store()).isEqualTo("redis");
     }
 
     @Test

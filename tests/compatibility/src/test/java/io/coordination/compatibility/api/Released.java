@@ -83,13 +83,18 @@ record Released(String name) {
 
     /** Returns the test class path, with the released jars in place of the current build. */
     List<Path> classPath() {
-        Set<Path> current = Stream.of(ProcessId.class, VirtualTime.class, WithLock.class)
-                .map(Released::location)
-                .collect(Collectors.toSet());
+        Set<Path> current = currentBuild();
         Stream<Path> others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(entry -> !current.contains(entry));
         return Stream.concat(jars().stream(), others).toList();
+    }
+
+    /** Returns the jars of the current build, or its directories of classes before they have been packaged. */
+    static Set<Path> currentBuild() {
+        return Stream.of(ProcessId.class, VirtualTime.class, WithLock.class)
+                .map(Released::location)
+                .collect(Collectors.toSet());
     }
 
     private static Path location(Class<?> type) {

@@ -41,7 +41,7 @@ class TableChangesTests {
     static void generateScripts() throws IOException {
         CHANGES.add(new TableChange("9.9", "coordination_outbox_log", "extra", "text /*! (100000) */"));
         CHANGES.add(new TableChange("9.9", "coordination_lock", "extra", "varchar(8) default 'a;b' not null"));
-        
+
         for (var file : new ScriptGenerator(CHANGES).files().entrySet()) {
             Path path = future.resolve(ScriptGenerator.FOLDER).resolve(file.getKey());
             Files.createDirectories(path.getParent());
@@ -64,7 +64,6 @@ class TableChangesTests {
         List<String> expected = byInitializer.describeSchema();
 
         assertThat(expected)
-                
                 .anyMatch(line -> line.startsWith("coordination_outbox_log extra "))
                 .isEqualTo(byFlyway.describeSchema())
                 .isEqualTo(byLiquibase.describeSchema());

@@ -4,31 +4,20 @@ import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
-import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
-import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.LocalInstance;
-import io.coordination.spring.internal.message.MessageSubscribers;
+import io.coordination.spring.internal.message.MessageRuntime;
 import io.coordination.spring.internal.store.DataSources;
-import io.coordination.spring.internal.timer.TimerSetup;
-import io.coordination.state.SharedStates;
-import io.coordination.state.StateDefinition;
+import io.coordination.spring.internal.timer.TimerRuntime;
 import io.coordination.timer.Timers;
 import io.coordination.timer.internal.DurableTimers;
 import io.coordination.timer.internal.TimerService;
 import io.coordination.timer.internal.TimerStore;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -38,48 +27,22 @@ import org.springframework.context.annotation.Configuration;
             "io.coordination.spring.autoconfigure.CoordinationMessagesAutoConfiguration",
             "io.coordination.spring.autoconfigure.DurableTopicsAutoConfiguration"
         })
-@ConditionalOnBean(MessageSubscribers.class)
+@ConditionalOnBean(MessageRuntime.class)
 public final class TimersAutoConfiguration {
 
-    private static final String TIMERS_BEAN = "coordinationTimers";
-    private static final long STOP_TIMEOUT_SECONDS = 1;
-
     @Bean
-    TimerSetup coordinationTimerSetup(BeanFactory beans) {
-        return new TimerSetup(beans);
+    TimerRuntime coordinationTimerRuntime(ConfigurableListableBeanFactory beans, LinkRuntime links) {
+        return new TimerRuntime(beans, links.gate);
     }
 
-    @Bean(TIMERS_BEAN)
+    @Bean
     @ConditionalOnMissingBean
-    Timers coordinationTimers(TimerSetup setup, LocalInstance instance) {
-        return new DurableTimers(setup::service, instance.time());
-    }
-
-    /** An application that looks the bean up later gets the same errors from its first call. */
-    @Bean
-    SmartInitializingSingleton coordinationTimersCheck(ConfigurableListableBeanFactory beans) {
-        return () -> {
-            for (StateDefinition<?, ?> definition :
-                    beans.getBeansOfType(StateDefinition.class, false, false).values()) {
-                if (definition.hasTimeouts()) {
-                    beans.getBeanProvider(SharedStates.class)
-                            .getIfUnique(() -> {
-                                throw new IllegalStateException(
-                                        "The timeouts of \"" + definition.name()
-                                                + "\" need shared states in a database. Add spring-boot-starter-jdbc and a DataSource.");
-                            })
-                            .registerTimeouts(definition);
-                }
-            }
-            if (beans.getDependentBeans(TIMERS_BEAN).length > 0
-                    && beans.getBean(TIMERS_BEAN) instanceof DurableTimers) {
-                beans.getBean(TimerSetup.class).requireAtStartup(() -> {});
-            }
-        };
+    Timers coordinationTimers(TimerRuntime runtime, LocalInstance instance) {
+        return new DurableTimers(runtime::service, instance.time());
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBean(name = {"coordinationDurableStore", "coordinationMessageSubscribers"})
+    @ConditionalOnBean(name = {"coordinationDurableStore", "coordinationMessageRuntime"})
     static class InDatabase {
 
         @Bean
@@ -95,20 +58,6 @@ public final class TimersAutoConfiguration {
                 }
             });
             return new TimerService(timers, topics.forTimers(), instance.id(), instance.time(), instance.scheduler());
-        }
-
-        @Bean
-        CoordinationLifecycle coordinationTimersLifecycle(
-                ObjectProvider<TimerService> service, StartGate links, ApplicationContext context) {
-            Supplier<CompletionStage<?>> stop = () -> service.getObject()
-                    .stop()
-                    .thenApply(done -> true)
-                    .completeOnTimeout(false, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            return new CoordinationLifecycle(Phases.TIMERS, context)
-                    .behind(links)
-                    .onEveryStart(() -> service.getObject().start())
-                    .onPause(stop)
-                    .onClose(stop);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.coordination.spring.internal.fence;
 
+import io.coordination.jdbc.internal.fence.FenceDatabase;
+import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.fence.TokenRaiser;
 import io.coordination.jdbc.internal.fence.TransactionFence;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
@@ -9,6 +11,8 @@ import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.FencingListener;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.WarningLimit;
+import io.coordination.spring.internal.transaction.DeclaredTransactions;
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,13 +23,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.transaction.interceptor.TransactionAttribute;
 
 /** Fences each transaction that begins under a fenced lease, or in which such a lease is acquired. Thread-safe. */
-public final class TransactionFences
-        implements FencingListener, TransactionTracker.Participant, TransactionFence.Problems {
+public final class FenceRuntime
+        implements FencingListener, MethodFencing, TransactionTracker.Participant, TransactionFence.Problems {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
@@ -33,7 +41,7 @@ public final class TransactionFences
     private static final int MAX_RETAINED_LEASES = 10;
 
     /** How the next lease that a transaction's thread acquires is used. */
-    enum Use {
+    private enum Use {
         /** It may be released before the commit. */
         FROM_CODE,
         /** An annotated method leaves it to the transaction. */
@@ -42,13 +50,17 @@ public final class TransactionFences
         OUTSIDE
     }
 
-    private final Supplier<TokenRaiser> lookup;
+    public final GrantRaiser grants = new GrantRaiser();
+
+    private final Supplier<FenceDatabase> database;
+    private final ListableBeanFactory beans;
+    private final DeclaredTransactions transactions;
     private final Consumer<Lease> retainer;
     private final boolean isDefault;
     private final WarningLimit warnings = new WarningLimit();
 
     /** The locks for which an annotation switches fencing off. */
-    final Set<String> unfencedNames = ConcurrentHashMap.newKeySet();
+    private final Set<String> unfencedNames = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable TokenRaiser raiser;
     private volatile @Nullable ThreadLeases threadLeases;
@@ -57,8 +69,11 @@ public final class TransactionFences
      * @param retainer keeps a lease until the thread's transaction has ended
      * @param isDefault whether all locks are fenced, in which case an unsupported database is no error
      */
-    public TransactionFences(Supplier<TokenRaiser> lookup, Consumer<Lease> retainer, boolean isDefault) {
-        this.lookup = lookup;
+    public FenceRuntime(
+            Supplier<FenceDatabase> database, ListableBeanFactory beans, Consumer<Lease> retainer, boolean isDefault) {
+        this.database = database;
+        this.beans = beans;
+        this.transactions = new DeclaredTransactions(beans);
         this.retainer = retainer;
         this.isDefault = isDefault;
     }
@@ -76,13 +91,13 @@ public final class TransactionFences
     TokenRaiser raiser() {
         TokenRaiser known = raiser;
         if (known == null) {
-            known = lookup.get();
+            known = new TokenRaiser(database.get(), grants);
             raiser = known;
         }
         return known;
     }
 
-    static AtomicReference<Use> nextUse(ThreadTransaction transaction) {
+    private static AtomicReference<Use> nextUse(ThreadTransaction transaction) {
         return transaction.attribute(Use.class, unused -> new AtomicReference<>(Use.FROM_CODE));
     }
 
@@ -217,5 +232,50 @@ public final class TransactionFences
         if (warnings.once(lease.resource().name() + problem)) {
             log.warn("The lock {} {} This is logged once.", lease.resource().name(), problem);
         }
+    }
+
+    // ---- annotated methods
+
+    @Override
+    public void validate(FencedMethod method, List<String> problems) {
+        TransactionAttribute attribute = transactions.find(method.method(), method.targetClass());
+        boolean writes = attribute != null && !attribute.isReadOnly();
+        if (!writes && !method.isRequired()) {
+            return;
+        }
+        String obstacle = findObstacle(method, attribute != null);
+        if (obstacle != null) {
+            method.reportObstacle(obstacle, problems);
+        }
+    }
+
+    private @Nullable String findObstacle(FencedMethod method, boolean isTransactional) {
+        if (method.isPublisher() || method.isCoroutine() && isTransactional) {
+            return "reactive transactions cannot be fenced.";
+        }
+        if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length == 0) {
+            return "only JDBC and JPA transactions can be fenced, and there is no DataSource.";
+        }
+        if (threadLeases().isEmpty()) {
+            return "only the starter's own DistributedLockManager fences transactions.";
+        }
+        return raiser().database.findObstacle();
+    }
+
+    @Override
+    public void declareUnfenced(String lockName) {
+        unfencedNames.add(lockName);
+    }
+
+    @Override
+    public Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
+        TransactionAttribute attribute = transactions.find(method, targetClass);
+        Use use = attribute != null && DeclaredTransactions.suspendsCallers(attribute) ? Use.OUTSIDE : Use.UNTIL_COMMIT;
+        return () -> {
+            ThreadTransaction callers = ThreadTransaction.open();
+            AtomicReference<Use> next = callers == null ? new AtomicReference<>() : nextUse(callers);
+            next.set(use);
+            return () -> next.set(Use.FROM_CODE);
+        };
     }
 }

@@ -1,0 +1,372 @@
+package io.coordination.spring.internal.message;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.MessageObserver;
+import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.Publishing;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.SubscriberOptions;
+import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.causal.internal.Messaging;
+import io.coordination.channel.Channel;
+import io.coordination.durable.DurableTopics;
+import io.coordination.durable.OncePerApplication;
+import io.coordination.spring.autoconfigure.CoordinationProperties;
+import io.coordination.spring.autoconfigure.MessageProperties;
+import io.coordination.spring.internal.annotation.AnnotationIndex;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
+import io.coordination.spring.internal.lifecycle.Lifecycles;
+import io.coordination.spring.internal.lifecycle.Phases;
+import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.link.LocalInstance;
+import io.coordination.spring.internal.properties.TopicSettings;
+import io.coordination.spring.internal.store.MissingDataSourceAnalyzer;
+import io.coordination.spring.method.SubscriberRegistry;
+import io.coordination.work.internal.TypePolicy;
+import io.coordination.work.internal.WorkContext;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Collects the subscribers and the durable topics of the application, and starts the synchronizer. Thread-safe. */
+public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry {
+
+    private static final Logger log = LoggerFactory.getLogger(MessageRuntime.class);
+
+    /** Twice the time that an instance waits for links before it starts without the other instances. */
+    private static final long JOIN_TIMEOUT_SECONDS = 10;
+
+    /** The maximum time to wait for running listeners and the database when the context is paused. */
+    private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(3);
+
+    public final Messaging messaging;
+
+    /** The topics that this instance makes durable: by a property, or by a listener that runs once per application. */
+    public final Set<String> durableTopics = ConcurrentHashMap.newKeySet();
+
+    private final CoordinationProperties properties;
+    private final MessageProperties settings;
+    private final StartGate links;
+    private final ApplicationContext beans;
+    private final SubscriberTypes types;
+    private final SingletonSupplier<TopicSettings> topics;
+    private final List<Subscriber<?>> subscribers = new CopyOnWriteArrayList<>();
+    private final Queue<Subscriber<?>> unsubscribed = new ConcurrentLinkedQueue<>();
+    private volatile Consumer<String> durableTopicSetup = topic -> {};
+    private volatile @Nullable CrossInstanceSynchronizer startedSynchronizer;
+    private volatile boolean startsOnFirstUse;
+    private volatile CompletableFuture<Boolean> joined = CompletableFuture.completedFuture(true);
+
+    public MessageRuntime(
+            CoordinationProperties properties,
+            TypePolicy policy,
+            WorkContext work,
+            StartGate links,
+            ConfigurableApplicationContext context) {
+        this.properties = properties;
+        this.settings = properties.messages();
+        this.messaging = new Messaging(policy, work);
+        this.links = links;
+        this.beans = context;
+        this.types = new SubscriberTypes(context.getBeanProvider(PayloadCodec.class)::getIfUnique, policy);
+        this.topics = SingletonSupplier.of(() -> new TopicSettings(settings, context.getEnvironment()));
+        // A bean may publish before the listeners have been registered
+        if (context.containsBeanDefinition("coordinationDurableTopics")) {
+            durableTopics.addAll(findOnceTopics(context.getBeanFactory(), context.getEnvironment()));
+            durableTopics.removeAll(settings.publishing().keySet());
+        }
+        durableTopics.addAll(settings.durableTopics());
+    }
+
+    /** Returns the topics of the listeners that run once per application, as far as the classes of beans are known. */
+    public static List<String> findOnceTopics(ConfigurableListableBeanFactory beans, Environment environment) {
+        return AnnotationIndex.annotationsInBeans(beans, CausalListener.class)
+                .filter(CausalListener::oncePerApplication)
+                .map(listener -> environment.resolvePlaceholders(listener.topic()))
+                .filter(topic -> !topic.isBlank())
+                .toList();
+    }
+
+    // ---- registering listeners
+
+    @Override
+    public void add(Subscriber<?> subscriber) {
+        if (subscriber.handler() instanceof OncePerApplication && !durableTopics.contains(subscriber.topic())) {
+            createSynchronizers();
+            durableTopicSetup.accept(subscriber.topic());
+            durableTopics.add(subscriber.topic());
+            requireValid(subscriber);
+        }
+        subscribe(subscriber);
+    }
+
+    /** Like {@link #add}, for a subscriber whose topic is prepared. */
+    public void subscribe(Subscriber<?> subscriber) {
+        subscribers.add(subscriber);
+        unsubscribed.add(subscriber);
+        links.open();
+        CrossInstanceSynchronizer started = startedSynchronizer;
+        if (started != null) {
+            subscribeWaiting(started);
+        }
+    }
+
+    private void subscribeWaiting(CrossInstanceSynchronizer synchronizer) {
+        for (Subscriber<?> next = unsubscribed.poll(); next != null; next = unsubscribed.poll()) {
+            warnIfNodeIdIsRandom(next);
+            synchronizer.subscribe(topics.obtain().configure(next));
+        }
+    }
+
+    private void warnIfNodeIdIsRandom(Subscriber<?> subscriber) {
+        boolean hasProgress = subscriber.options().inbox() != null
+                || durableTopics.contains(subscriber.topic()) && !(subscriber.handler() instanceof OncePerApplication);
+        if (hasProgress
+                && properties.nodeId() == null
+                && beans.getBean(LocalInstance.class).name().isRandom()) {
+            log.warn(
+                    "The listener \"{}\" stores its progress by node id, but this instance has a random one, so a restart loses"
+                            + " that progress. Set coordination.node-id, or declare the listener's bean by its class.",
+                    subscriber.name());
+        }
+    }
+
+    @Override
+    public @Nullable String findOncePerApplicationProblem(String topic) {
+        DurableTopics durable = beans.getBeanProvider(DurableTopics.class).getIfAvailable();
+        if (durable == null) {
+            return "oncePerApplication requires a JdbcOutbox. Add spring-boot-starter-jdbc and a DataSource,"
+                    + " and do not define any other kind of Outbox. If the bean is not declared by its class, set "
+                    + durableSetting(topic) + MissingDataSourceAnalyzer.R2DBC_HINT;
+        }
+        if (!durableTopics.contains(topic) && settings.publishing().containsKey(topic)) {
+            return describeNotDurable(topic);
+        }
+        if (durable.tableProblem() != null) {
+            return "oncePerApplication requires the tables for durable topics. " + durable.tableProblem();
+        }
+        return beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null
+                ? "oncePerApplication requires a transaction manager for the outbox's DataSource."
+                        + " Define one, or mark it as primary."
+                : null;
+    }
+
+    private static String describeNotDurable(String topic) {
+        return "oncePerApplication requires a durable topic. Set " + durableSetting(topic);
+    }
+
+    private static String durableSetting(String topic) {
+        return "coordination.messages.topics[" + topic + "].publish=durable.";
+    }
+
+    private void requireValid(Subscriber<?> subscriber) {
+        String problem = null;
+        if (subscriber.handler() instanceof OncePerApplication) {
+            problem = findOncePerApplicationProblem(subscriber.topic());
+            if (problem == null && !durableTopics.contains(subscriber.topic())) {
+                problem = describeNotDurable(subscriber.topic());
+            }
+        }
+        problem = problem != null ? problem : findTypeProblem(subscriber.name(), subscriber.type());
+        if (problem != null) {
+            throw new IllegalStateException("The subscriber \"" + subscriber.name() + "\" cannot start: " + problem);
+        }
+    }
+
+    @Override
+    public @Nullable String findTypeProblem(String subscriber, Type type) {
+        return types.findProblem(subscriber, type);
+    }
+
+    @Override
+    public int defaultAttempts() {
+        return settings.attempts();
+    }
+
+    @Override
+    public boolean hasStrictTransactions() {
+        return settings.strictTransactions();
+    }
+
+    // ---- building the synchronizer
+
+    /** Sets the action that prepares the tables for a topic that a listener makes durable. */
+    public void onNewDurableTopic(Consumer<String> setup) {
+        durableTopicSetup = setup;
+    }
+
+    /** Returns the publishing mode of each topic whose messages are not sent immediately. */
+    public Map<String, Publishing> publishing() {
+        Map<String, Publishing> publishing = new HashMap<>(settings.publishing());
+        durableTopics.forEach(name -> publishing.put(name, Publishing.DURABLE));
+        return publishing;
+    }
+
+    /** Tells the builder of topics that become durable later. One that is so elsewhere is followed, or gets a warning. */
+    public void findDurableTopics(
+            SynchronizerBuilder builder, @Nullable StoredTopics stored, @Nullable DurableTopics durable) {
+        if (stored != null && durable != null && settings.followDurableTopics()) {
+            stored.follow(durable::add);
+            builder.durableIf((topic, options) ->
+                    durableTopics.contains(topic) || stored.isFollowed(topic, options.waitAtMost()));
+        } else if (stored != null || durable != null) {
+            builder.durableIf((topic, options) -> {
+                boolean isOwn = durableTopics.contains(topic);
+                if (!isOwn && stored != null) {
+                    stored.warnIfContained(topic);
+                }
+                return isOwn;
+            });
+        }
+    }
+
+    /**
+     * Unless the links start anyway, the synchronizer opens them on its first use. Its start then lasts until it has
+     * joined, so that a shutdown does not lose its first messages.
+     */
+    public CrossInstanceSynchronizer build(
+            SynchronizerBuilder builder, UnaryOperator<CrossInstanceSynchronizer> decorator) {
+        if (links.isOpenAtStartup()) {
+            return decorator.apply(builder.build());
+        }
+        startsOnFirstUse = true;
+        return new OnDemandSynchronizer(
+                decorator.apply(builder.startFailure(links::failure).build()),
+                links,
+                () -> startedSynchronizer == null || !joined.isDone());
+    }
+
+    public void createSynchronizers() {
+        beans.getBeanProvider(CrossInstanceSynchronizer.class).forEach(Objects::requireNonNull);
+    }
+
+    // ---- start and stop
+
+    /** Durable topics pause with a cached test context, whose listeners must not take the messages of the running test. */
+    @Override
+    public void register(Lifecycles lifecycles) {
+        // Following a topic needs a free connection, which a first publisher in a transaction might not leave
+        StoredTopics stored = settings.followDurableTopics()
+                ? beans.getBeanProvider(StoredTopics.class).getIfAvailable()
+                : null;
+        if (stored != null && !stored.readAtStartup().isEmpty()) {
+            createSynchronizers();
+        }
+        ObjectProvider<DurableTopics> durable = beans.getBeanProvider(DurableTopics.class);
+        lifecycles
+                .add("Messages", Phases.MESSAGES)
+                .behind(links)
+                .onFirstStart(this::start)
+                .onEveryStart(() -> durable.ifAvailable(DurableTopics::resume))
+                .keepAliveIf(() -> !subscribers.isEmpty())
+                .onPause(() -> pause(durable.getIfAvailable()))
+                .onClose(this::finish)
+                // A first message can no longer start the links, so it must be refused
+                .onCloseWithoutStart(() -> UsedBeans.of(beans)
+                        .findAll(CrossInstanceSynchronizer.class)
+                        .forEach(CrossInstanceSynchronizer::close));
+    }
+
+    private void start() {
+        beans.getBeanProvider(Subscriber.class).orderedStream().forEach(this::addBean);
+        topics.obtain().validate(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
+        ObjectProvider<CrossInstanceSynchronizer> synchronizers =
+                beans.getBeanProvider(CrossInstanceSynchronizer.class);
+        // An application without subscribers may have several synchronizers
+        CrossInstanceSynchronizer synchronizer =
+                subscribers.isEmpty() ? synchronizers.getIfUnique() : synchronizers.getObject();
+        if (synchronizer != null) {
+            subscribeWaiting(synchronizer);
+            synchronizer.start();
+            startedSynchronizer = synchronizer;
+            // A lazy bean may have been created meanwhile
+            subscribeWaiting(synchronizer);
+        }
+        if ((!subscribers.isEmpty() || startsOnFirstUse)
+                && !joined.completeOnTimeout(false, JOIN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .join()) {
+            log.warn(
+                    "This instance has not joined the others within {} s."
+                            + " It is starting anyway, and may miss messages until it has joined."
+                            + " See /actuator/coordination for its links.",
+                    JOIN_TIMEOUT_SECONDS);
+        }
+        if (!subscribers.isEmpty()
+                && properties.effectiveStore() != CoordinationProperties.Store.LOCAL
+                && beans.getBeanNamesForType(Channel.class).length == 0) {
+            log.warn("Messages reach only this instance, because it knows of no other instances."
+                    + " Keep coordination.peers.enabled on, list the instances in"
+                    + " coordination.peers.members, or ignore this warning if there is only one instance.");
+        }
+        types.warnAboutAmbiguous(subscribers);
+    }
+
+    private void addBean(Subscriber<?> subscriber) {
+        requireValid(subscriber);
+        SubscriberOptions options = subscriber.options();
+        subscribe(
+                options.equals(SubscriberOptions.defaults())
+                        ? subscriber.withOptions(options.withAttempts(defaultAttempts()))
+                        : subscriber);
+    }
+
+    private static CompletionStage<?> pause(@Nullable DurableTopics durable) {
+        return durable == null
+                ? CompletableFuture.completedFuture(true)
+                : Lifecycles.atMost(PAUSE_TIMEOUT, durable.pause());
+    }
+
+    /**
+     * Registers an observer so that startup waits until the synchronizer has joined the other instances. Other
+     * instances do not retain messages for an instance that has not joined.
+     */
+    public void observeJoin(SynchronizerBuilder builder) {
+        joined = new CompletableFuture<>();
+        builder.observer(new MessageObserver() {
+            @Override
+            public void joined() {
+                joined.complete(true);
+            }
+        });
+    }
+
+    /** Returns the subscribers that use an inbox. The list is complete only after startup. */
+    List<Subscriber<?>> getSubscribersWithInbox() {
+        return subscribers.stream()
+                .filter(subscriber -> subscriber.options().inbox() != null)
+                .toList();
+    }
+
+    private CompletionStage<@Nullable Void> finish() {
+        CrossInstanceSynchronizer synchronizer = startedSynchronizer;
+        return synchronizer == null
+                ? CompletableFuture.completedFuture(null)
+                : synchronizer.finish().whenComplete((done, failure) -> synchronizer.close());
+    }
+}
