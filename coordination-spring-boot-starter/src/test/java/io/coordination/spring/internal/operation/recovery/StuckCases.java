@@ -1,12 +1,12 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.journal.DurableOperationException.Reason;
 import io.coordination.journal.StuckOperation;
-import io.coordination.spring.internal.operation.Script.RollbackCall;
-import io.coordination.spring.internal.operation.Shop.Order;
+import io.coordination.spring.internal.operation.recovery.Script.RollbackCall;
+import io.coordination.spring.internal.operation.recovery.Shop.Order;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Executors;

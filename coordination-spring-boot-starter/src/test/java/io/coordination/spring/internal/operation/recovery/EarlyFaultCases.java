@@ -1,4 +1,4 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.coordination.journal.DurableOperationException.Reason;
 import io.coordination.lock.Resource;
 import io.coordination.operation.BodyOutcome;
-import io.coordination.spring.internal.operation.Script.Gate;
-import io.coordination.spring.internal.operation.Script.RollbackCall;
-import io.coordination.spring.internal.operation.Shop.Order;
+import io.coordination.spring.internal.operation.recovery.Script.Gate;
+import io.coordination.spring.internal.operation.recovery.Script.RollbackCall;
+import io.coordination.spring.internal.operation.recovery.Shop.Order;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coordination.journal.DurableOperationException;
 import io.coordination.journal.DurableOperationException.Reason;
 import io.coordination.operation.OperationRejectedException;
-import io.coordination.spring.internal.operation.Shop.Order;
-import io.coordination.spring.internal.operation.Shop.Receipt;
+import io.coordination.spring.internal.operation.recovery.Shop.Order;
+import io.coordination.spring.internal.operation.recovery.Shop.Receipt;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

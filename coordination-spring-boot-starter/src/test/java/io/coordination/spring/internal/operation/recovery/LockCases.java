@@ -1,4 +1,4 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,9 +11,9 @@ import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.redis.RealRedis;
-import io.coordination.spring.internal.operation.Script.Gate;
-import io.coordination.spring.internal.operation.Shop.Order;
-import io.coordination.spring.internal.operation.Shop.Receipt;
+import io.coordination.spring.internal.operation.recovery.Script.Gate;
+import io.coordination.spring.internal.operation.recovery.Shop.Order;
+import io.coordination.spring.internal.operation.recovery.Shop.Receipt;
 import io.coordination.test.network.Wire;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,4 +1,4 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.journal.DurableOperations;

@@ -1,4 +1,4 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;

@@ -1,11 +1,11 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.coordination.spring.internal.operation.Script.RollbackCall;
-import io.coordination.spring.internal.operation.Shop.Order;
-import io.coordination.spring.internal.operation.Shop.Receipt;
+import io.coordination.spring.internal.operation.recovery.Script.RollbackCall;
+import io.coordination.spring.internal.operation.recovery.Shop.Order;
+import io.coordination.spring.internal.operation.recovery.Shop.Receipt;
 import java.util.List;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;

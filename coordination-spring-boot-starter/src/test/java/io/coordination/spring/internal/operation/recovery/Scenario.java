@@ -1,11 +1,11 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.journal.DurableOperationException;
 import io.coordination.journal.StuckOperation;
-import io.coordination.spring.internal.operation.Shop.Order;
+import io.coordination.spring.internal.operation.recovery.Shop.Order;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;

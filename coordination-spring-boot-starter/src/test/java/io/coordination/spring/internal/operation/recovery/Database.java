@@ -1,4 +1,4 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import io.coordination.jdbc.MySql;
 import io.coordination.jdbc.SharedServers;

@@ -1,4 +1,4 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -8,9 +8,9 @@ import io.coordination.journal.DurableOperationBuilder;
 import io.coordination.journal.DurableOperationException.Reason;
 import io.coordination.journal.Journal;
 import io.coordination.journal.StuckOperation;
-import io.coordination.spring.internal.operation.Script.RollbackCall;
-import io.coordination.spring.internal.operation.Shop.Order;
-import io.coordination.spring.internal.operation.Shop.Receipt;
+import io.coordination.spring.internal.operation.recovery.Script.RollbackCall;
+import io.coordination.spring.internal.operation.recovery.Shop.Order;
+import io.coordination.spring.internal.operation.recovery.Shop.Receipt;
 import org.junit.jupiter.api.Test;
 
 /**

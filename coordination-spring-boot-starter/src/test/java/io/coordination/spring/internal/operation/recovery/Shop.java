@@ -1,4 +1,4 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.WithLock;

@@ -1,14 +1,14 @@
-package io.coordination.spring.internal.operation;
+package io.coordination.spring.internal.operation.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.journal.DurableOperationException.Reason;
 import io.coordination.journal.Journal;
 import io.coordination.journal.StuckOperation;
-import io.coordination.spring.internal.operation.Script.Gate;
-import io.coordination.spring.internal.operation.Script.RollbackCall;
-import io.coordination.spring.internal.operation.Shop.Order;
-import io.coordination.spring.internal.operation.Shop.Receipt;
+import io.coordination.spring.internal.operation.recovery.Script.Gate;
+import io.coordination.spring.internal.operation.recovery.Script.RollbackCall;
+import io.coordination.spring.internal.operation.recovery.Shop.Order;
+import io.coordination.spring.internal.operation.recovery.Shop.Receipt;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
