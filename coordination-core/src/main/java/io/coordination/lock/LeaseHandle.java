@@ -314,8 +314,8 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
     public void close() {
         announceRelease();
         if (closeHandle()) {
-            manager.stripes.apply(resource()).step(resource(), grant, (lock, ended, now) -> {
-                lock.onReleased(ended, now);
+            manager.stripes.apply(resource()).step(resource(), (lock, now) -> {
+                lock.onReleased(grant, now);
                 return lock;
             });
         }
@@ -378,13 +378,13 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
         announceRelease();
         Stripe stripe = manager.stripes.apply(resource());
         if (closeHandle()) {
-            return stripe.step(resource(), grant, (lock, ended, now) -> {
-                lock.onReleased(ended, now);
-                return lock.confirmation(ended);
+            return stripe.step(resource(), (lock, now) -> {
+                lock.onReleased(grant, now);
+                return lock.confirmation(grant);
             });
         }
         return grant.hasEnded()
-                ? stripe.step(resource(), grant, (lock, ended, now) -> lock.confirmation(ended))
+                ? stripe.step(resource(), (lock, now) -> lock.confirmation(grant))
                 : PendingReleases.NONE_PENDING;
     }
 

@@ -10,7 +10,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory store that several managers in this JVM can share. It replies synchronously. The number of unused
@@ -124,40 +123,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
         return records.size();
     }
 
-    /** Returns null for a manager with a different time source. */
-    @Nullable
-    FastPath fastPath(TimeSource managerTime) {
-        return managerTime.equals(time) ? new LocalFastPath() : null;
-    }
 
-    private final class LocalFastPath implements FastPath {
-
-        @Override
-        public long tryAcquire(Waiter waiter, Moment now) {
-            LocalRecord record = records.get(waiter.resource);
-            if (record == null) {
-                if (records.size() >= sweepThreshold.get()) {
-                    // Sweeping all records would take too long while the caller holds its stripe's lock
-                    return 0;
-                }
-                record = records.computeIfAbsent(waiter.resource, resource -> new LocalRecord());
-            }
-            synchronized (record) {
-                return record.tryAcquire(waiter, now, tokenClock);
-            }
-        }
-
-        @Override
-        public boolean tryRelease(Resource resource, Ticket ticket) {
-            LocalRecord record = records.get(resource);
-            if (record == null) {
-                return false;
-            }
-            synchronized (record) {
-                return record.tryRelease(ticket);
-            }
-        }
-    }
 
     /** Scans all records, but rarely enough that the amortized cost per new record is constant. */
     private void sweepIfNeeded(Moment now) {

@@ -60,23 +60,7 @@ final class LocalRecord {
         return owns(ticket) || (isFree() && isNextInLine(ticket, now));
     }
 
-    /** See {@link FastPath#tryAcquire}. */
-    long tryAcquire(Waiter waiter, Moment now, HybridClock tokenClock) {
-        if (isEvicted || !isFree() || !queue.isEmpty()) {
-            return 0;
-        }
-        grant(waiter.ticket, waiter.holder, waiter.options.lease(), now, tokenClock);
-        return tokenBase;
-    }
 
-    /** See {@link FastPath#tryRelease}. */
-    boolean tryRelease(Ticket ticket) {
-        if (!owns(ticket) || !queue.isEmpty()) {
-            return false;
-        }
-        owner = null;
-        return true;
-    }
 
     RenewAnswer renew(LeaseRequest request, Moment now) {
         expire(now);

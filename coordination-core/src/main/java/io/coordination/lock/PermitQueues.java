@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import java.util.function.BiFunction;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
@@ -181,7 +182,7 @@ final class PermitQueues {
         @Override
         public void adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter caller) {
             handOverTo(
-                    caller, request.resource(), (permit, holder, now) -> permit.adopt(request, granted, holder, now));
+                    caller, request.resource(), holder -> (permit, now) -> permit.adopt(request, granted, holder, now));
         }
 
         @Override
@@ -189,18 +190,18 @@ final class PermitQueues {
             handOverTo(
                     caller,
                     placeholderGrant.waiter.resource,
-                    (permit, holder, now) -> permit.reassign(placeholderGrant, holder, now));
+                    holder -> (permit, now) -> permit.reassign(placeholderGrant, holder, now));
         }
 
         /**
          * Hands a granted permit over to the caller. If the lease has ended in the meantime, the caller is queued
          * again.
          */
-        private void handOverTo(Waiter caller, Resource permit, Stripe.Step<Waiter, Boolean> handOver) {
+        private void handOverTo(Waiter caller, Resource permit, Function<Waiter, BiFunction<ResourceLock, Moment, Boolean>> handOver) {
             Waiter holder = new Waiter(caller, permit);
             holder.thenAccept(caller::complete);
             stepper.afterwards(() -> {
-                if (!manager.stripes.apply(permit).step(permit, holder, handOver)) {
+                if (!manager.stripes.apply(permit).step(permit, handOver.apply(holder))) {
                     PermitQueues.this.add(caller);
                 }
             });

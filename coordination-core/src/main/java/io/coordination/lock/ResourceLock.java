@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The lock of one resource in one process, as a pure state machine. Each step receives the current time and emits
  * effects, and {@link #due()} returns when the next step is needed. The class reads no clock, acquires no lock and
- * calls only the {@link FastPath}. Steps must not run concurrently.
+ * calls no store. Steps must not run concurrently.
  *
  * <pre>
  * state      meaning                                transitions
- * IDLE       not requested in this process          acquire -> ASKING, or HELD by the fast path
+ * IDLE       not requested in this process          acquire -> ASKING
  * ASKING     waiters; one request to the store      granted -> HELD; last waiter gone -> IDLE, request withdrawn
  * HELD       a waiter holds the lease     released -> HELD by handover; released or lost -> any other state
  * RESTING    only the minimum hold remains          hold elapsed -> as if released; shutdown -> IDLE, hold stays stored
@@ -29,7 +29,7 @@ final class ResourceLock {
 
     private final Resource resource;
     private final Tickets tickets;
-    private final @Nullable FastPath fastPath;
+    
     private final Queue<Effect> effects;
     final Waiters waiters = new Waiters();
     private final PendingReleases releases;
@@ -42,10 +42,10 @@ final class ResourceLock {
 
     private boolean isShuttingDown;
 
-    ResourceLock(Resource resource, Tickets tickets, @Nullable FastPath fastPath, Queue<Effect> effects) {
+    ResourceLock(Resource resource, Tickets tickets,  Queue<Effect> effects) {
         this.resource = resource;
         this.tickets = tickets;
-        this.fastPath = fastPath;
+        
         this.effects = effects;
         this.releases = new PendingReleases(resource, effects);
     }
@@ -62,12 +62,6 @@ final class ResourceLock {
             effects.add(new Effect.Refuse(waiter, Refusal.SHUT_DOWN, now));
             return waiter;
         }
-        long tokenBase = fastPath != null && isIdle() ? fastPath.tryAcquire(waiter, now) : 0;
-        if (tokenBase != 0) {
-            grantTo(waiter, new StoreLease(waiter.ticket, waiter.options.lease(), tokenBase, now), now);
-            return waiter;
-        }
-        waiter.isFirstBehindHolder = grant != null && waiters.queue.isEmpty();
         waiters.add(waiter);
         if (grant == null && storeRequest == null) {
             requestFromStore(waiter, now);
@@ -207,8 +201,6 @@ final class ResourceLock {
             storeLease.handOver();
             grantTo(waiters.queue.remove(), storeLease, now);
             Objects.requireNonNull(grant).succeed(endedGrant);
-        } else if (next == null && fastPath != null && fastPath.tryRelease(resource, storeLease.ticket)) {
-            grant = null;
         } else {
             endStoreLease(storeLease, now);
         }

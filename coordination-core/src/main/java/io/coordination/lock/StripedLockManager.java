@@ -1,7 +1,6 @@
 package io.coordination.lock;
 
 import io.coordination.lock.internal.WaitTracer;
-import io.coordination.runtime.BriefSpin;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.time.Alarm;
@@ -56,7 +55,7 @@ final class StripedLockManager implements DistributedLockManager {
     private final LockStatusReader statusReader;
     private final GuardedLeases guardedLeases;
     private final LeaseHandle.ManagerContext handleContext;
-    private final Stripe.Step<LockOptions, Waiter> acquireStep = this::acquireStep;
+    
     private final BiConsumer<Waiter, Refusal> refuse = this::refuse;
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
     private final WakeUps.@Nullable Subscription wakeUps;
@@ -93,8 +92,8 @@ final class StripedLockManager implements DistributedLockManager {
         this.alarm = new Alarm(scheduler, this::tick);
         this.blockedHolders =
                 new BlockedHolders(time, scheduler, resource -> stripe(resource).read(resource, ResourceLock::held));
-        FastPath fastPath = store instanceof LocalLeaseStore local ? local.fastPath(time) : null;
-        Arrays.setAll(stripes, i -> new Stripe(time, tickets, fastPath, runner::run, alarm, counters));
+        
+        Arrays.setAll(stripes, i -> new Stripe(time, tickets,  runner::run, alarm, counters));
         this.permits = new PermitQueues(
                 new PermitQueues.ManagerContext(time, scheduler, tickets, store, counters, runner, this::stripe));
         this.statusReader = new LockStatusReader(time, List.of(stripes), this::stripe, permits);
@@ -315,10 +314,7 @@ final class StripedLockManager implements DistributedLockManager {
     private WaitOutcome await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
-            if (waiter.isFirstBehindHolder && !waiter.isDone()) {
-                // The holder is likely to be about to hand over.
-                BriefSpin.until(waiter::isDone);
-            }
+            
             if (waiter.isDone() || waiter.isSingleAttempt() || !frames.mayHoldLease()) {
                 return guardedLeases.awaitOutcome(waiter, refuse);
             }
@@ -356,7 +352,7 @@ final class StripedLockManager implements DistributedLockManager {
         }
         Refusal refusal = counters.admit();
         if (refusal == null && options.permits() == 1) {
-            return stripe(resource).step(resource, options, acquireStep);
+            return stripe(resource).step(resource, (lock, now) -> acquireStep(lock, options, now));
         }
         Waiter waiter = new Waiter(resource, options, holder(), new Ticket(0, tickets.process()), time.now());
         if (refusal == null) {

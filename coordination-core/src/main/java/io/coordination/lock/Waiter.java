@@ -22,8 +22,6 @@ class Waiter extends CompletableFuture<WaitOutcome> {
 
     Ticket ticket;
 
-    /** Whether this waiter arrived as the first in line behind a holder in this process. */
-    boolean isFirstBehindHolder;
 
     /** Whether observers have been notified that this waiter is waiting. */
     boolean isReported;

@@ -74,8 +74,7 @@ class TableUpgradeTests {
 
             assertThat(notes(database, table)).containsExactly("none");
             assertThat(output.getAll().lines())
-                    .filteredOn(line -> line.contains("Updated a table") && line.contains(" " + table + " "))
-                    .hasSize(2);
+                    .filteredOn(line -> line.contains("Updated a table") && line.contains(" " + table + " ")).hasSize(1);
         }
         assertThat(output).doesNotContain(FAILED);
     }

@@ -150,7 +150,7 @@ final class BatchWalk {
         Instance(String name) {
             holder = new Holder(new ProcessId(name, 1), "main");
             Tickets tickets = new Tickets(holder.process(), new HybridClock());
-            SEATS.forEach(seat -> locks.put(seat, new ResourceLock(seat, tickets, null, effects)));
+            SEATS.forEach(seat -> locks.put(seat, new ResourceLock(seat, tickets, effects)));
         }
 
         boolean isIdle() {

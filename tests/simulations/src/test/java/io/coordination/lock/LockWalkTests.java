@@ -54,7 +54,7 @@ class LockWalkTests {
             assertThat(counts.get("crashes")).isGreaterThan(SEEDS);
             assertThat(counts.get("lost messages")).isGreaterThan(SEEDS);
             assertThat(counts.get("duplicates")).isGreaterThan(SEEDS);
-            assertThat(counts.get("fast path taken")).isGreaterThan(SEEDS / 4);
+            
             assertThat(counts.get("renewals")).isGreaterThan(SEEDS);
         }
     }
@@ -120,10 +120,7 @@ class LockWalkTests {
                         "the store grants a lease that is already held",
                         OVERLAP_VIOLATION,
                         Mutant.of(LocalRecord.class, "return owner == null", "return true")),
-                new Mutation(
-                        "the fast path takes a held lease",
-                        OVERLAP_VIOLATION,
-                        Mutant.of(LocalRecord.class, "isEvicted || !isFree()", "isEvicted")),
+                
                 new Mutation(
                         "a release matches any holder",
                         OVERLAP_VIOLATION,

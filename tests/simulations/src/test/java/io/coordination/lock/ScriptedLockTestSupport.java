@@ -23,7 +23,7 @@ class ScriptedLockTestSupport {
     private static final Resource SEAT = Resource.named("seat");
 
     final ArrayDeque<Effect> effects = new ArrayDeque<>();
-    final ResourceLock lock = new ResourceLock(SEAT, new Tickets(HOLDER.process(), new HybridClock()), null, effects);
+    final ResourceLock lock = new ResourceLock(SEAT, new Tickets(HOLDER.process(), new HybridClock()), effects);
     long nowMillis = 1_000;
 
     final Grant acquireGrant(LockOptions options, boolean othersMayWait) {

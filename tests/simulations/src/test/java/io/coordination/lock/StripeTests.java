@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how a {@link Stripe}, one partition of the lock manager's resources, retains idle resources and manages their
+ * Tests how a {@link Stripe}, one partition of the lock manager's resources, drops idle resources and manages their
  * timers.
  */
 class StripeTests {
@@ -28,19 +28,17 @@ class StripeTests {
             new EffectRunner(new LocalLeaseStore(time), List.of(), counters, resource -> this.stripe, time);
     private final Alarm alarm = new Alarm(time, () -> this.stripe.tick());
     private final Stripe stripe =
-            new Stripe(time, new Tickets(SELF, new HybridClock()), null, runner::run, alarm, counters);
+            new Stripe(time, new Tickets(SELF, new HybridClock()), runner::run, alarm, counters);
 
     @Test
-    void onlyRecentIdleResourcesAreRetained() {
+    void idleResourcesAreDropped() {
         for (int i = 0; i < 1_000; i++) {
             release(acquire(seat(i)));
         }
 
         assertThat(retainedResources())
-                .hasSize(Stripe.MAX_LINGERING)
-                .contains(seat(999))
-                .doesNotContain(seat(0));
-        assertThat(stripe.timers.size()).isLessThanOrEqualTo(Stripe.MAX_LINGERING);
+                .isEmpty();
+        assertThat(stripe.timers.size()).isZero();
         assertThat(counters.whenIdle()).as("no resource is in use").isCompleted();
     }
 
@@ -52,10 +50,10 @@ class StripeTests {
             release(acquire(seat(i)));
         }
 
-        assertThat(retainedResources()).hasSize(Stripe.MAX_LINGERING + 1).contains(seat(0));
+        assertThat(retainedResources()).containsExactly(seat(0));
         release(held);
         assertThat(held.state()).isEqualTo(LeaseState.RELEASED);
-        assertThat(retainedResources()).hasSize(Stripe.MAX_LINGERING).contains(seat(0));
+        assertThat(retainedResources()).isEmpty();
     }
 
     @Test
@@ -93,7 +91,7 @@ class StripeTests {
 
         assertThat(time.scheduled()).isZero();
         assertThat(stripe.timers.size()).isZero();
-        assertThat(retainedResources()).hasSize(Stripe.MAX_LINGERING);
+        assertThat(retainedResources()).isEmpty();
     }
 
     @Test
@@ -154,7 +152,7 @@ class StripeTests {
 
         assertThat(CompletableFuture.supplyAsync(this::retainedResources))
                 .succeedsWithin(Duration.ofSeconds(30))
-                .isEqualTo(List.of(seat(0)));
+                .isEqualTo(List.of());
     }
 
     private Grant acquire(Resource resource) {

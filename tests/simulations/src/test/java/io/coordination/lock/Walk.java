@@ -48,7 +48,6 @@ final class Walk {
     private final HybridClock tokenBaseClock = new HybridClock();
     private LocalRecord record;
     private long tick = 1_000;
-    private final boolean hasFastPath;
     private final boolean hasMinimumHolds;
     private long lastToken;
     private int incarnations;
@@ -56,7 +55,7 @@ final class Walk {
 
     Walk(long seed, Map<String, Integer> counts, boolean isTracing) {
         this.random = new Random(seed);
-        this.hasFastPath = seed % 3 == 2;
+        
         this.hasMinimumHolds = seed % 5 == 4;
         this.counts = counts;
         this.trace = isTracing ? new StringBuilder() : null;
@@ -206,7 +205,7 @@ final class Walk {
 
     // ---- a simulated process
 
-    private final class SimulatedProcess implements FastPath {
+    private final class SimulatedProcess  {
 
         final int number;
         final Set<Waiter> waiting = new LinkedHashSet<>();
@@ -230,23 +229,13 @@ final class Walk {
             ProcessId id = new ProcessId("p" + number, incarnations++);
             holder = new Holder(id, "t");
             effects = new ArrayDeque<>();
-            lock = new ResourceLock(SEAT, new Tickets(id, new HybridClock()), hasFastPath ? this : null, effects);
+            lock = new ResourceLock(SEAT, new Tickets(id, new HybridClock()),  effects);
             waiting.clear();
             held = null;
             generation++;
         }
 
-        @Override
-        public long tryAcquire(Waiter waiter, Moment now) {
-            long tokenBase = record.tryAcquire(waiter, now, tokenBaseClock);
-            count(tokenBase == 0 ? "fast path declined" : "fast path taken");
-            return tokenBase;
-        }
 
-        @Override
-        public boolean tryRelease(Resource resource, Ticket ticket) {
-            return record.tryRelease(ticket);
-        }
 
         boolean isHolding() {
             return held != null && !held.hasEnded() && !held.storeLease.isExpired(now());
