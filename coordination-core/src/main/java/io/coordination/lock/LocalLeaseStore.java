@@ -123,8 +123,6 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
         return records.size();
     }
 
-
-
     /** Scans all records, but rarely enough that the amortized cost per new record is constant. */
     private void sweepIfNeeded(Moment now) {
         int limit = sweepThreshold.get();

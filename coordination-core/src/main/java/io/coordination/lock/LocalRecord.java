@@ -60,8 +60,6 @@ final class LocalRecord {
         return owns(ticket) || (isFree() && isNextInLine(ticket, now));
     }
 
-
-
     RenewAnswer renew(LeaseRequest request, Moment now) {
         expire(now);
         if (!owns(request.ticket())) {

@@ -1,6 +1,5 @@
 package io.coordination.lock;
 
-import java.util.function.BiFunction;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -197,7 +197,8 @@ final class PermitQueues {
          * Hands a granted permit over to the caller. If the lease has ended in the meantime, the caller is queued
          * again.
          */
-        private void handOverTo(Waiter caller, Resource permit, Function<Waiter, BiFunction<ResourceLock, Moment, Boolean>> handOver) {
+        private void handOverTo(
+                Waiter caller, Resource permit, Function<Waiter, BiFunction<ResourceLock, Moment, Boolean>> handOver) {
             Waiter holder = new Waiter(caller, permit);
             holder.thenAccept(caller::complete);
             stepper.afterwards(() -> {

@@ -29,7 +29,7 @@ final class ResourceLock {
 
     private final Resource resource;
     private final Tickets tickets;
-    
+
     private final Queue<Effect> effects;
     final Waiters waiters = new Waiters();
     private final PendingReleases releases;
@@ -42,10 +42,10 @@ final class ResourceLock {
 
     private boolean isShuttingDown;
 
-    ResourceLock(Resource resource, Tickets tickets,  Queue<Effect> effects) {
+    ResourceLock(Resource resource, Tickets tickets, Queue<Effect> effects) {
         this.resource = resource;
         this.tickets = tickets;
-        
+
         this.effects = effects;
         this.releases = new PendingReleases(resource, effects);
     }

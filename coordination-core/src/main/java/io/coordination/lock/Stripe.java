@@ -5,6 +5,7 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,6 @@ import org.slf4j.Logger;
  */
 final class Stripe {
 
-
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     private final TimeSource time;
@@ -42,8 +42,40 @@ final class Stripe {
             : Long.compare(first.number, second.number));
     private long nextNumber;
 
-    /** A state transition that receives its argument as a parameter, which avoids allocating a lambda per call. */
-    interface Step<T extends @Nullable Object> T step(Resource resource, BiFunction<ResourceLock, Moment, T> step) {
+    /** A resource that this process holds or waits for. */
+    static final class Entry {
+
+        final Resource resource;
+        final long number;
+        final ArrayDeque<Effect> effects = new ArrayDeque<>(4);
+        final ResourceLock lock;
+
+        /** Whether a thread is currently running the effects. */
+        boolean draining;
+
+        /**
+         * The time at which this entry's timer fires, which orders it among the timers. It is never later than the
+         * lock's due time; firing early costs only one extra check.
+         */
+        long timer = Alarm.NEVER;
+
+        Entry(Resource resource, long number, Tickets tickets) {
+            this.resource = resource;
+            this.number = number;
+            this.lock = new ResourceLock(resource, tickets, effects);
+        }
+    }
+
+    Stripe(TimeSource time, Tickets tickets, Consumer<Effect> effectRunner, Alarm alarm, LockCounters counters) {
+        this.time = time;
+        this.tickets = tickets;
+
+        this.effectRunner = effectRunner;
+        this.alarm = alarm;
+        this.counters = counters;
+    }
+
+    <T extends @Nullable Object> T step(Resource resource, BiFunction<ResourceLock, Moment, T> step) {
         Entry entry;
         T result;
         Effect first;
@@ -71,7 +103,7 @@ final class Stripe {
         lock.lock();
         try {
             entry = entries.get(resource);
-            if (entry == null ) {
+            if (entry == null) {
                 return;
             }
             step.accept(entry.lock, time.now());
@@ -150,7 +182,6 @@ final class Stripe {
         }
     }
 
-
     /**
      * Claims the entry's effects for this thread and returns the first one; this thread must then run all remaining
      * effects. Returns null if there is none or another thread is running them.
@@ -190,8 +221,13 @@ final class Stripe {
     }
 
     private void updateTimerAndState(Entry entry) {
-        if (entry.lock.isIdle()) { entries.remove(entry.resource); timers.remove(entry); counters.onResourceRemoved(); return; }
-long due = entry.lock.due();
+        if (entry.lock.isIdle()) {
+            entries.remove(entry.resource);
+            timers.remove(entry);
+            counters.onResourceRemoved();
+            return;
+        }
+        long due = entry.lock.due();
         if (due < entry.timer) {
             if (entry.timer != Alarm.NEVER) {
                 timers.remove(entry);
@@ -200,7 +236,5 @@ long due = entry.lock.due();
             timers.add(entry);
             alarm.ringNoLaterThan(due);
         }
-        
     }
-
 }

@@ -8,7 +8,11 @@ import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +25,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,10 +58,10 @@ final class StripedLockManager implements DistributedLockManager {
     private final ThreadFrames frames = new ThreadFrames();
     final BlockedHolders blockedHolders;
     private final PermitQueues permits;
-    private final LockStatusReader statusReader;
+
     private final GuardedLeases guardedLeases;
     private final LeaseHandle.ManagerContext handleContext;
-    
+
     private final BiConsumer<Waiter, Refusal> refuse = this::refuse;
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
     private final WakeUps.@Nullable Subscription wakeUps;
@@ -92,11 +98,11 @@ final class StripedLockManager implements DistributedLockManager {
         this.alarm = new Alarm(scheduler, this::tick);
         this.blockedHolders =
                 new BlockedHolders(time, scheduler, resource -> stripe(resource).read(resource, ResourceLock::held));
-        
-        Arrays.setAll(stripes, i -> new Stripe(time, tickets,  runner::run, alarm, counters));
+
+        Arrays.setAll(stripes, i -> new Stripe(time, tickets, runner::run, alarm, counters));
         this.permits = new PermitQueues(
                 new PermitQueues.ManagerContext(time, scheduler, tickets, store, counters, runner, this::stripe));
-        this.statusReader = new LockStatusReader(time, List.of(stripes), this::stripe, permits);
+
         this.wakeUps = builder.wakeUps == null
                 ? null
                 : builder.wakeUps.subscribe(
@@ -247,26 +253,6 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     @Override
-    public List<LockStatus> locks() {
-        return statusReader.locks();
-    }
-
-    @Override
-    public Optional<LockStatus> status(Resource resource) {
-        return statusReader.status(resource);
-    }
-
-    @Override
-    public List<PermitStatus> permits() {
-        return statusReader.permitsInUse();
-    }
-
-    @Override
-    public List<Acquisition> acquisitions(Resource resource, int limit) {
-        return statusReader.acquisitions(resource, limit);
-    }
-
-    @Override
     public Optional<LeaseLoss> revoke(Resource resource) {
         return Optional.ofNullable(stripe(resource).step(resource, ResourceLock::revoke));
     }
@@ -314,7 +300,7 @@ final class StripedLockManager implements DistributedLockManager {
     private WaitOutcome await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
-            
+
             if (waiter.isDone() || waiter.isSingleAttempt() || !frames.mayHoldLease()) {
                 return guardedLeases.awaitOutcome(waiter, refuse);
             }
@@ -427,5 +413,111 @@ final class StripedLockManager implements DistributedLockManager {
     private Stripe stripe(Resource resource) {
         // Avoid the low bits, which the stripe's hash map needs to distribute its resources
         return stripes[(resource.hashCode() * 0x9E3779B9 >>> 16) & STRIPE_COUNT - 1];
+    }
+
+    // ---- status: each held permit has its own, and the callers that wait for any permit appear under the lock
+
+    @Override
+    public List<LockStatus> locks() {
+        Map<Resource, LockStatus> found = new HashMap<>();
+        List.of(stripes)
+                .forEach(stripe -> stripe.forEach((resource, lock) -> found.put(resource, status(resource, lock))));
+        permits.locks().forEach(lock -> found.put(lock, withPermitWaiters(lock, found.get(lock))));
+        return found.values().stream()
+                .filter(StripedLockManager::isInUse)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    @Override
+    public Optional<LockStatus> status(Resource resource) {
+        LockStatus status = stripe(resource).read(resource, lock -> status(resource, lock));
+        return Optional.of(withPermitWaiters(resource, status)).filter(StripedLockManager::isInUse);
+    }
+
+    @Override
+    public List<Acquisition> acquisitions(Resource resource, int maximum) {
+        List<Acquisition> found = new ArrayList<>();
+        long now = time.nanos();
+        Function<Waiter, Acquisition> toAcquisition = waiter -> new Acquisition(
+                waiter.holder, waiter.thread, false, Duration.ofNanos(Math.max(0, now - waiter.startedAt.nanos())));
+        stripe(resource).read(resource, lock -> {
+            Grant grant = lock.held();
+            if (grant != null && !grant.hasEnded() && maximum > 0) {
+                Duration heldFor = Duration.ofNanos(Math.max(0, now - grant.grantedAt.nanos()));
+                found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, heldFor));
+            }
+            return found.addAll(callers(lock)
+                    .limit(maximum - found.size())
+                    .map(toAcquisition)
+                    .toList());
+        });
+        found.addAll(permits.callers(resource).stream()
+                .limit(maximum - found.size())
+                .map(toAcquisition)
+                .toList());
+        return found;
+    }
+
+    @Override
+    public List<PermitStatus> permits() {
+        Map<Resource, PermitStatus> found = new HashMap<>();
+        List.of(stripes)
+                .forEach(stripe -> stripe.forEach((resource, lock) -> {
+                    Grant grant = lock.held();
+                    if (grant != null && grant.waiter.options.permits() > 1 && !(grant.waiter instanceof Placeholder)) {
+                        addToCounts(grant.waiter, 1, 0, found);
+                    }
+                }));
+        permits.locks().forEach(lock -> permits.callers(lock).forEach(caller -> addToCounts(caller, 0, 1, found)));
+        return List.copyOf(found.values());
+    }
+
+    private static void addToCounts(Waiter caller, int held, int waiting, Map<Resource, PermitStatus> found) {
+        found.merge(
+                caller.requested,
+                new PermitStatus(caller.requested, caller.options.permits(), held, waiting),
+                (previous, added) -> new PermitStatus(
+                        previous.lock(),
+                        Math.max(previous.limit(), added.limit()),
+                        previous.held() + held,
+                        previous.waiting() + waiting));
+    }
+
+    private LockStatus status(Resource resource, ResourceLock lock) {
+        Grant grant = lock.held();
+        AcquireAnswer.Busy busy = lock.remoteHolder();
+        return new LockStatus(
+                resource,
+                grant == null || grant.waiter instanceof Placeholder ? null : held(grant, time.now()),
+                (int) callers(lock).count(),
+                busy == null ? null : busy.holder(),
+                busy == null ? null : busy.elsewhere());
+    }
+
+    private LockStatus withPermitWaiters(Resource lock, @Nullable LockStatus status) {
+        int callers = permits.callers(lock).size();
+        return status == null
+                ? new LockStatus(lock, null, callers, null)
+                : new LockStatus(
+                        lock, status.held(), status.waiting() + callers, status.heldElsewhere(), status.elsewhere());
+    }
+
+    private static Stream<Waiter> callers(ResourceLock lock) {
+        return lock.waiters.queue.stream().filter(waiter -> !(waiter instanceof Placeholder));
+    }
+
+    private static boolean isInUse(LockStatus status) {
+        return status.held() != null || status.waiting() > 0;
+    }
+
+    private static LockStatus.Held held(Grant grant, Moment now) {
+        StoredHold hold = grant.storedHold;
+        return new LockStatus.Held(
+                grant.waiter.holder,
+                grant.token(),
+                Instant.EPOCH.plus(grant.grantedAt.micros(), ChronoUnit.MICROS),
+                Duration.ofNanos(now.nanos() - grant.grantedAt.nanos()),
+                hold != null && grant.isHoldDelegatedToStore() ? hold.remaining(now) : grant.storeLease.remaining(now),
+                grant.hasEnded() ? LeaseState.RELEASED : grant.state());
     }
 }

@@ -22,7 +22,6 @@ class Waiter extends CompletableFuture<WaitOutcome> {
 
     Ticket ticket;
 
-
     /** Whether observers have been notified that this waiter is waiting. */
     boolean isReported;
 

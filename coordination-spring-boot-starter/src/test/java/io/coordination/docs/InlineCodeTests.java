@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class InlineCodeTests {
 
+    private static final Path ARCHITECTURE = Manual.PROJECT.resolve("ARCHITECTURE.md");
     private static final Pattern INLINE_CODE = Pattern.compile("`[^`\n]+`");
     private static final Pattern TYPE_AND_MEMBER =
             Pattern.compile("(?<![\\w./+-])([A-Z][A-Z0-9]*[a-z][A-Za-z0-9]*)(?![\\w-])(?:\\.(?!class\\b)(\\w+))?");
@@ -73,7 +74,8 @@ class InlineCodeTests {
     @Test
     void namedTypesAndMembersExist() throws IOException {
         List<String> problems = new ArrayList<>();
-        for (Path page : Manual.pages()) {
+        for (Path page :
+                Stream.concat(Manual.pages().stream(), Stream.of(ARCHITECTURE)).toList()) {
             findWrongNames(page, Manual.proseOf(page)).forEach(name -> problems.add(page + ": " + name));
         }
 
@@ -117,7 +119,9 @@ class InlineCodeTests {
             // Each message is nested in the sealed interface of its protocol
             return type -> isForApplications(type) || type.contains("$");
         }
-        return page.getParent().endsWith("internals") ? type -> true : InlineCodeTests::isForApplications;
+        return page.equals(ARCHITECTURE) || page.getParent().endsWith("internals")
+                ? type -> true
+                : InlineCodeTests::isForApplications;
     }
 
     private static boolean isForApplications(String type) {

@@ -28,6 +28,7 @@ class LinksTests {
                 "../docs/production",
                 "../docs/reference",
                 "../docs/internals",
+                "../docs/contributing",
                 "../benchmarks",
                 "../sample-app"
             })

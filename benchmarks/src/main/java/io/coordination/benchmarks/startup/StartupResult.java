@@ -16,8 +16,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * @param millis the time from the start of the JVM until the application has run its first statement
  * @param cpuMillis the CPU time of all threads until then
  * @param classes the classes that were loaded until then
+ * @param definitions the number of bean definitions
  */
-record StartupResult(double millis, double cpuMillis, double classes) {
+record StartupResult(double millis, double cpuMillis, double classes, double definitions) {
 
     /** With this property, the application calls its method once and keeps running. */
     static final String STAY = "stay";
@@ -37,7 +38,8 @@ record StartupResult(double millis, double cpuMillis, double classes) {
                     .orElseThrow()
                     .toMillis();
             call.accept(context);
-            System.out.println(PREFIX + millis + " " + cpuMillis + " " + classes);
+            System.out.println(
+                    PREFIX + millis + " " + cpuMillis + " " + classes + " " + context.getBeanDefinitionCount());
             if (context.getEnvironment().containsProperty(STAY)) {
                 Thread.currentThread().join();
             }
@@ -51,7 +53,10 @@ record StartupResult(double millis, double cpuMillis, double classes) {
             if (line.startsWith(PREFIX)) {
                 String[] fields = line.split(" ");
                 return new StartupResult(
-                        Double.parseDouble(fields[1]), Double.parseDouble(fields[2]), Double.parseDouble(fields[3]));
+                        Double.parseDouble(fields[1]),
+                        Double.parseDouble(fields[2]),
+                        Double.parseDouble(fields[3]),
+                        Double.parseDouble(fields[4]));
             }
             System.err.println(line);
         }

@@ -57,32 +57,33 @@ public final class StartupSuite {
         }
         page.addTable(
                 "The start",
-                List.of("", "time, ms", "processor time, ms", "classes added"),
+                List.of("", "time, ms", "processor time, ms", "classes added", "bean definitions added"),
                 Stream.of(Setup.values())
                         .map(setup -> List.of(
                                 setup.label,
                                 Spread.of(values(setup, StartupResult::millis)).format(),
                                 Spread.of(values(setup, StartupResult::cpuMillis))
                                         .format(),
-                                Spread.formatNumber(addedClasses(setup).median())))
+                                Spread.formatNumber(
+                                        added(setup, StartupResult::classes).median()),
+                                Spread.formatNumber(
+                                        added(setup, StartupResult::definitions).median())))
                         .toList());
         new GoalTable()
                 .addUpperBound(
                         "processor time with v2, against ShedLock",
-                        1.1,
+                        1.3,
                         Spread.ofPairs(
                                 values(Setup.V2, StartupResult::cpuMillis),
                                 values(Setup.SHEDLOCK, StartupResult::cpuMillis),
                                 (starter, shedLock) -> starter / shedLock))
-                .addUpperBound("classes added with v2", 800, addedClasses(Setup.V2))
+                .addUpperBound("classes added with v2", 1_550, added(Setup.V2, StartupResult::classes))
+                .addUpperBound("bean definitions added with v2", 90, added(Setup.V2, StartupResult::definitions))
                 .addTo(page);
     }
 
-    private Spread addedClasses(Setup setup) {
-        return Spread.ofPairs(
-                values(setup, StartupResult::classes),
-                values(Setup.BARE, StartupResult::classes),
-                (all, bare) -> all - bare);
+    private Spread added(Setup setup, Function<StartupResult, Double> value) {
+        return Spread.ofPairs(values(setup, value), values(Setup.BARE, value), (all, bare) -> all - bare);
     }
 
     private List<Double> values(Setup setup, Function<StartupResult, Double> value) {

@@ -74,7 +74,8 @@ class TableUpgradeTests {
 
             assertThat(notes(database, table)).containsExactly("none");
             assertThat(output.getAll().lines())
-                    .filteredOn(line -> line.contains("Updated a table") && line.contains(" " + table + " ")).hasSize(1);
+                    .filteredOn(line -> line.contains("Updated a table") && line.contains(" " + table + " "))
+                    .hasSize(1);
         }
         assertThat(output).doesNotContain(FAILED);
     }

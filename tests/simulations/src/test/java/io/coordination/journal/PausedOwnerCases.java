@@ -3,8 +3,8 @@ package io.coordination.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.journal.DurableOperationException.Reason;
-import io.coordination.spring.internal.operation.Script.Gate;
-import io.coordination.spring.internal.operation.Script.RollbackCall;
+import io.coordination.journal.Script.Gate;
+import io.coordination.journal.Script.RollbackCall;
 import org.junit.jupiter.api.Test;
 
 /**

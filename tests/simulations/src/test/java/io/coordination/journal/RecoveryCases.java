@@ -3,10 +3,10 @@ package io.coordination.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.coordination.journal.Script.Gate;
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
-import io.coordination.spring.internal.operation.Script.Gate;
-import io.coordination.spring.internal.operation.Script.RollbackCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

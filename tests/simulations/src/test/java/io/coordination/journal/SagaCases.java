@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.operation.Operation;
-import io.coordination.spring.internal.operation.Script.RollbackCall;
 import org.junit.jupiter.api.Test;
 
 /** Cases in which durable operations are nested in other operations. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.journal.DurableOperationException.Reason;
+import io.coordination.journal.Script.Gate;
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.lock.LocalLeaseStore;
-import io.coordination.spring.internal.operation.Script.Gate;
-import io.coordination.spring.internal.operation.Script.RollbackCall;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.ArrayList;

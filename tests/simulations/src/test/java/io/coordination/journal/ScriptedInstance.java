@@ -2,13 +2,13 @@ package io.coordination.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationExecutorBuilder;
 import io.coordination.operation.WhenDuplicate;
-import io.coordination.spring.internal.operation.Script.RollbackCall;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;

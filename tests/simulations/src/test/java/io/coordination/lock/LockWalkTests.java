@@ -54,7 +54,7 @@ class LockWalkTests {
             assertThat(counts.get("crashes")).isGreaterThan(SEEDS);
             assertThat(counts.get("lost messages")).isGreaterThan(SEEDS);
             assertThat(counts.get("duplicates")).isGreaterThan(SEEDS);
-            
+
             assertThat(counts.get("renewals")).isGreaterThan(SEEDS);
         }
     }
@@ -120,7 +120,6 @@ class LockWalkTests {
                         "the store grants a lease that is already held",
                         OVERLAP_VIOLATION,
                         Mutant.of(LocalRecord.class, "return owner == null", "return true")),
-                
                 new Mutation(
                         "a release matches any holder",
                         OVERLAP_VIOLATION,

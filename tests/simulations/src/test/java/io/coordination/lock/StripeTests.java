@@ -27,8 +27,7 @@ class StripeTests {
     private final EffectRunner runner =
             new EffectRunner(new LocalLeaseStore(time), List.of(), counters, resource -> this.stripe, time);
     private final Alarm alarm = new Alarm(time, () -> this.stripe.tick());
-    private final Stripe stripe =
-            new Stripe(time, new Tickets(SELF, new HybridClock()), runner::run, alarm, counters);
+    private final Stripe stripe = new Stripe(time, new Tickets(SELF, new HybridClock()), runner::run, alarm, counters);
 
     @Test
     void idleResourcesAreDropped() {
@@ -36,8 +35,7 @@ class StripeTests {
             release(acquire(seat(i)));
         }
 
-        assertThat(retainedResources())
-                .isEmpty();
+        assertThat(retainedResources()).isEmpty();
         assertThat(stripe.timers.size()).isZero();
         assertThat(counters.whenIdle()).as("no resource is in use").isCompleted();
     }

@@ -55,7 +55,7 @@ final class Walk {
 
     Walk(long seed, Map<String, Integer> counts, boolean isTracing) {
         this.random = new Random(seed);
-        
+
         this.hasMinimumHolds = seed % 5 == 4;
         this.counts = counts;
         this.trace = isTracing ? new StringBuilder() : null;
@@ -205,7 +205,7 @@ final class Walk {
 
     // ---- a simulated process
 
-    private final class SimulatedProcess  {
+    private final class SimulatedProcess {
 
         final int number;
         final Set<Waiter> waiting = new LinkedHashSet<>();
@@ -229,13 +229,11 @@ final class Walk {
             ProcessId id = new ProcessId("p" + number, incarnations++);
             holder = new Holder(id, "t");
             effects = new ArrayDeque<>();
-            lock = new ResourceLock(SEAT, new Tickets(id, new HybridClock()),  effects);
+            lock = new ResourceLock(SEAT, new Tickets(id, new HybridClock()), effects);
             waiting.clear();
             held = null;
             generation++;
         }
-
-
 
         boolean isHolding() {
             return held != null && !held.hasEnded() && !held.storeLease.isExpired(now());

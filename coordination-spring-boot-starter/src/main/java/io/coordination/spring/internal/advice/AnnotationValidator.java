@@ -2,6 +2,7 @@ package io.coordination.spring.internal.advice;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.WhenBusy;
+import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.internal.annotation.AnnotatedBean;
 import io.coordination.spring.internal.annotation.MethodNames;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -61,7 +63,7 @@ public final class AnnotationValidator {
 
     /** Called at startup, when all beans have been checked. */
     void finish() {
-        DestructionOrder.register(beans, annotatedBeans);
+        orderDestruction();
         problems.addAll(operationGraph.problems());
         problems.addAll(configuredLocks.variables().findAmbiguities(lockNames));
         checkExecutors();
@@ -187,6 +189,20 @@ public final class AnnotationValidator {
                             + " annotation, such as key = \"#p0\".",
                     location,
                     lock.name());
+        }
+    }
+
+    /**
+     * Makes Spring destroy lock managers and operation executors after the beans that use them. Spring does not know that
+     * beans with annotated methods depend on them, or that other executors wait for tasks that call such methods.
+     */
+    private void orderDestruction() {
+        List<String> dependents = new ArrayList<>(List.of(beans.getBeanNamesForType(Executor.class, false, false)));
+        dependents.addAll(annotatedBeans);
+        for (Class<?> type : List.of(DistributedLockManager.class, AtomicOperationExecutor.class)) {
+            for (String dependency : beans.getBeanNamesForType(type, false, false)) {
+                dependents.forEach(dependent -> beans.registerDependentBean(dependency, dependent));
+            }
         }
     }
 }

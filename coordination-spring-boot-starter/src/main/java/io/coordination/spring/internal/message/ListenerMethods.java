@@ -117,7 +117,7 @@ public final class ListenerMethods {
         }
         ListenerMethod listener = new ListenerMethod(beanFactory, beanName, method, parameters);
         MessageHandler<Object> handler =
-                annotation.oncePerApplication() ? new OnceListenerMethod(listener, key) : listener;
+                annotation.oncePerApplication() ? new ListenerMethod.Once(listener, key) : listener;
         MessageHandler<Object> withTransaction =
                 HAS_JDBC && (annotation.oncePerApplication() || annotation.exactlyOnce())
                         ? new ListenerTransactions(

@@ -8,6 +8,7 @@ import io.coordination.lock.Lease;
 import io.coordination.spring.internal.lock.LockContext;
 import io.coordination.spring.internal.operation.OperationContexts;
 import io.coordination.spring.internal.operation.SynchronousOperationTests;
+import io.coordination.spring.internal.transaction.TransactionManagers;
 import io.micrometer.context.ContextRegistry;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
@@ -75,7 +76,7 @@ class ProxyCreationTests {
         withInterfaceProxies()
                 .withClassLoader(new FilteredClassLoader("org.springframework.transaction", "reactor"))
                 .run(app -> {
-                    assertThat(app).hasNotFailed().doesNotHaveBean("coordinationCommitCheckRegistrar");
+                    assertThat(app).hasNotFailed().doesNotHaveBean(TransactionManagers.class);
                     assertThat(app.getBean(Counter.class).annotatedOnClass()).isTrue();
                 });
     }
