@@ -35,7 +35,9 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
     private final ConfigurableListableBeanFactory beans;
     private final Supplier<AnnotationValidator> validators;
 
-    /** Spring does not show whether a factory bean has created its object. */
+    private final Map<String, Class<?>> realClasses = new ConcurrentHashMap<>();
+
+/** Spring does not show whether a factory bean has created its object. */
     private final Map<String, Object> createdSingletons = new ConcurrentHashMap<>();
 
     /** Pairs of a bean's name and one of its classes or methods. */
@@ -58,7 +60,8 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
                 || isProxyOfAnotherBean(bean)) {
             return bean;
         }
-        if (beans.getMergedBeanDefinition(name).isSingleton()) {
+        realClasses.put(name, type);
+if (beans.getMergedBeanDefinition(name).isSingleton()) {
             createdSingletons.put(name, bean);
         }
         if (isValidated) {
@@ -78,7 +81,7 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
         }
         // The checks may have created further beans
         isValidated = true;
-        List.copyOf(createdSingletons.keySet()).forEach(name -> inspect(name).ifPresent(validator::check));
+        List.copyOf(realClasses.keySet()).forEach(name -> inspect(name).ifPresent(validator::check));
         validator.finish();
     }
 
@@ -89,18 +92,13 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
         if (instance == null && FactoryCode.createsUndeclaredListener(beans, name)) {
             instance = beans.getBean(name);
         }
-        Object created = createdSingletons.get(name);
-        Class<?> type = created == null
-                ? declaredClass(name)
-                : AnnotationIndex.realClass(created, AnnotatedMethods.ANNOTATIONS);
+        Class<?> type = realClasses.containsKey(name) ? realClasses.get(name) : declaredClass(name);
         return type == null || !isAnnotated(type) ? Optional.empty() : takeNewMethods(name, type, instance);
     }
 
     private @Nullable Class<?> declaredClass(String name) {
         try {
-            Class<?> type = beans.containsSingleton(name)
-                    ? AutoProxyUtils.determineTargetClass(beans, name)
-                    : beans.getType(name, false);
+            Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
             return type == null ? null : ClassUtils.getUserClass(type);
         } catch (RuntimeException | LinkageError failure) {
             log.debug("The class of the bean {} is unknown until it is created", name, failure);

@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.advice;
 
+import org.springframework.context.annotation.Scope;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -297,7 +298,9 @@ class BeanDeclarationTests {
         }
     }
 
-    static class ProxyOfABean {
+    static class Prototype { @Bean @Scope("prototype") Work work() { return new Listener(); } @Bean String user(Work work) { return work.toString(); } }
+
+static class ProxyOfABean {
         @Bean
         Listener target() {
             return new Listener();
@@ -310,8 +313,8 @@ class BeanDeclarationTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {LazyListener.class, ListenerFactory.class, SubscriberAsObject.class, ProxyOfABean.class})
-    void listenerThatNobodyInjectsSubscribesOnce(Class<?> beans) {
+    @ValueSource(classes = {LazyListener.class, ListenerFactory.class, SubscriberAsObject.class, Prototype.class, ProxyOfABean.class})
+    void undeclaredListenerSubscribesOnceAtStartup(Class<?> beans) {
         assertThat(applications
                         .start("H2", List.of(beans))
                         .getBean(CrossInstanceSynchronizer.class)
