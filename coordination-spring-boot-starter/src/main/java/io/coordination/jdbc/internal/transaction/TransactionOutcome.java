@@ -1,8 +1,16 @@
 package io.coordination.jdbc.internal.transaction;
 
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -10,7 +18,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * The outcome of the work that a transaction has done so far. It differs from that of the transaction after a rollback
  * to an earlier savepoint. Thread-safe once created.
  */
-public final class TransactionOutcome implements OutcomeGroup.Outcome {
+public final class TransactionOutcome {
 
     public enum Status {
         COMMITTED,
@@ -63,18 +71,7 @@ public final class TransactionOutcome implements OutcomeGroup.Outcome {
         return isRolledBackToSavepoint;
     }
 
-    @Override
-    public void onRollbackToEarlierSavepoint() {
-        isRolledBackToSavepoint = true;
-    }
-
-    @Override
-    public void onCommit() {
-        isCommitted = true;
-    }
-
-    @Override
-    public void onCompletion(int reportedStatus) {
+    private void onCompletion(int reportedStatus) {
         Consumer<Status> listener = completionListener;
         if (listener != null) {
             Status status = toStatus(reportedStatus);
@@ -128,5 +125,91 @@ public final class TransactionOutcome implements OutcomeGroup.Outcome {
             TransactionSynchronizationManager.setActualTransactionActive(wasActive);
             resources.forEach(TransactionSynchronizationManager::bindResource);
         };
+    }
+
+    /**
+     * Passes the events of a transaction to its outcomes. They share one synchronization, because
+     * Spring sorts and calls all synchronizations for each savepoint.
+     */
+    private static final class OutcomeGroup implements TransactionSynchronization {
+
+        private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+
+        enum Order {
+            /** Before the application's synchronizations, the latest outcome first. */
+            FIRST,
+            /** After those that the application has registered earlier, the latest outcome last. */
+            LAST
+        }
+
+        private final Order order;
+
+        /** With JTA, another thread may complete the transaction. */
+        private final Deque<TransactionOutcome> outcomes = new ConcurrentLinkedDeque<>();
+
+        /** The outcomes that no rollback to a savepoint has undone, oldest first. */
+        private final List<TransactionOutcome> intact = new ArrayList<>();
+
+        /** How many outcomes were intact at each savepoint. A savepoint that is missing precedes all of them. */
+        private final Map<Object, Integer> intactAtSavepoint = new HashMap<>(0);
+
+        private OutcomeGroup(Order order) {
+            this.order = order;
+        }
+
+        static OutcomeGroup of(ThreadTransaction transaction, Order order) {
+            Function<ThreadTransaction, OutcomeGroup> register = owner -> {
+                OutcomeGroup created = new OutcomeGroup(order);
+                owner.register(created);
+                return created;
+            };
+            // A method that joins an ended transaction has synchronizations of its own
+            return transaction.isOpen() ? transaction.attribute(order, register) : register.apply(transaction);
+        }
+
+        void add(TransactionOutcome outcome) {
+            intact.add(outcome);
+            if (order == Order.FIRST) {
+                outcomes.addFirst(outcome);
+            } else {
+                outcomes.addLast(outcome);
+            }
+        }
+
+        @Override
+        public int getOrder() {
+            return order == Order.FIRST ? -1 : LOWEST_PRECEDENCE;
+        }
+
+        @Override
+        public void savepoint(Object savepoint) {
+            intactAtSavepoint.put(savepoint, intact.size());
+        }
+
+        @Override
+        public void savepointRollback(Object savepoint) {
+            int kept = Math.min(intact.size(), intactAtSavepoint.getOrDefault(savepoint, 0));
+            List<TransactionOutcome> undone = intact.subList(kept, intact.size());
+            undone.forEach(outcome -> outcome.isRolledBackToSavepoint = true);
+            undone.clear();
+        }
+
+        @Override
+        public void afterCommit() {
+            outcomes.forEach(outcome -> outcome.isCommitted = true);
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            for (TransactionOutcome outcome : outcomes) {
+                try {
+                    outcome.onCompletion(status);
+                } catch (RuntimeException | Error failure) {
+                    log.error(
+                            "A callback has failed after the end of its transaction. The other callbacks still run.",
+                            failure);
+                }
+            }
+        }
     }
 }

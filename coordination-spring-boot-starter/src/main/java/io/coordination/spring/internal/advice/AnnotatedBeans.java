@@ -37,7 +37,7 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
 
     private final Map<String, Class<?>> realClasses = new ConcurrentHashMap<>();
 
-/** Spring does not show whether a factory bean has created its object. */
+    /** Spring does not show whether a factory bean has created its object. */
     private final Map<String, Object> createdSingletons = new ConcurrentHashMap<>();
 
     /** Pairs of a bean's name and one of its classes or methods. */
@@ -61,7 +61,7 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
             return bean;
         }
         realClasses.put(name, type);
-if (beans.getMergedBeanDefinition(name).isSingleton()) {
+        if (beans.getMergedBeanDefinition(name).isSingleton()) {
             createdSingletons.put(name, bean);
         }
         if (isValidated) {

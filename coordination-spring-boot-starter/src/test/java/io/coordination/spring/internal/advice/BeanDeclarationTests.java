@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.advice;
 
-import org.springframework.context.annotation.Scope;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -46,6 +45,7 @@ import org.springframework.context.annotation.ClassPathBeanDefinitionScanner;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Scope;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
@@ -298,9 +298,20 @@ class BeanDeclarationTests {
         }
     }
 
-    static class Prototype { @Bean @Scope("prototype") Work work() { return new Listener(); } @Bean String user(Work work) { return work.toString(); } }
+    static class Prototype {
+        @Bean
+        @Scope("prototype")
+        Work work() {
+            return new Listener();
+        }
 
-static class ProxyOfABean {
+        @Bean
+        String user(Work work) {
+            return work.toString();
+        }
+    }
+
+    static class ProxyOfABean {
         @Bean
         Listener target() {
             return new Listener();
@@ -313,7 +324,14 @@ static class ProxyOfABean {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {LazyListener.class, ListenerFactory.class, SubscriberAsObject.class, Prototype.class, ProxyOfABean.class})
+    @ValueSource(
+            classes = {
+                LazyListener.class,
+                ListenerFactory.class,
+                SubscriberAsObject.class,
+                Prototype.class,
+                ProxyOfABean.class
+            })
     void undeclaredListenerSubscribesOnceAtStartup(Class<?> beans) {
         assertThat(applications
                         .start("H2", List.of(beans))
