@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.runtime.BriefSpin;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
@@ -64,7 +65,11 @@ final class StepLock {
 
     /** Runs a step. The caller must run {@code effects} afterwards. */
     <R extends @Nullable Object> R runStep(Action<R> action, StepEffects effects) {
-        lock.lock();
+        // Spin first: a step takes less time than parking a thread, which is especially costly if that thread occupies
+        // the only execution slot.
+        if (!BriefSpin.until(lock::tryLock)) {
+            lock.lock();
+        }
         try {
             Moment now = time.now();
             R result = action.run(now, effects);
