@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -96,9 +97,14 @@ class DiscoveryMemoryBoundTests {
         SplittableRandom random = new SplittableRandom(1);
         long maxRetainedBytes = 0;
         for (int round = 0; round < 4; round++) {
-            for (int pipe = 0; pipe < 50; pipe++) {
-                String prefix = "%1$032x %1$032x1 ".formatted(50 * round + pipe);
+            List<String> prefixes = IntStream.range(50 * round, 50 * (round + 1))
+                    .mapToObj("%1$032x %1$032x1 "::formatted)
+                    .toList();
+            // All at once, because a connection that has not authenticated is soon closed
+            for (String prefix : prefixes) {
                 instance.send(prefix + "0 last " + Base64.getEncoder().encodeToString(firstPacket));
+            }
+            for (String prefix : prefixes) {
                 for (int number = 1, end = random.nextInt(10, 100); number < end; number++) {
                     instance.send(
                             prefix + number + " more " + Base64.getEncoder().encodeToString(new byte[PACKET_BYTES]));
