@@ -14,6 +14,8 @@ import java.sql.Statement;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 
 /**
@@ -28,12 +30,15 @@ public final class RollbackObserver {
 
     /** The types that get a proxy, because each leads back to the connection. */
     public static final Set<Class<?>> PROXIED_TYPES = Set.of(
-            Connection.class,
+            ConnectionProxy.class,
             DatabaseMetaData.class,
             Statement.class,
             PreparedStatement.class,
             CallableStatement.class,
             ResultSet.class);
+
+    private static final StackWalker STACK = StackWalker.getInstance(
+            Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_HIDDEN_FRAMES));
 
     public interface Listener {
 
@@ -47,22 +52,48 @@ public final class RollbackObserver {
     private final Listener listener;
     private final Connection observed;
 
-    private RollbackObserver(Connection connection, Listener listener) {
+    public RollbackObserver(Connection connection, Listener listener) {
         this.connection = connection;
         this.listener = listener;
-        this.observed = (Connection) wrap(Connection.class, connection, null);
+        this.observed = (Connection) wrap(ConnectionProxy.class, connection, null);
     }
 
-    public static Connection observe(Connection connection, Listener listener) {
-        return new RollbackObserver(connection, listener).observed;
+    public Connection proxy() {
+        return observed;
+    }
+
+    /**
+     * Returns the proxy only to Spring's JDBC support. Other code may need the pool's own object, for example to evict
+     * it. It gets that object, after the listener has been told.
+     */
+    public Connection forCaller() throws SQLException {
+        boolean isSpring = STACK.walk(frames -> frames.dropWhile(RollbackObserver::passesConnectionOn)
+                .limit(1)
+                .anyMatch(frame -> frame.getClassName().startsWith("org.springframework.jdbc.")));
+        return isSpring ? observed : expose();
+    }
+
+    private static boolean passesConnectionOn(StackWalker.StackFrame frame) {
+        Class<?> type = frame.getDeclaringClass();
+        return type.getNestHost() == RollbackObserver.class
+                || Proxy.isProxyClass(type)
+                || ConnectionHolder.class.isAssignableFrom(type)
+                || (type == DataSourceUtils.class && frame.getMethodName().matches("getConnection|doGetConnection"));
+    }
+
+    private Connection expose() throws SQLException {
+        listener.beforeUnobservedUse();
+        return connection;
     }
 
     /** Returns the connection behind Spring's proxies and this one, for a caller that runs no statement. */
     static Connection bypass(Connection connection) {
-        Connection target = DataSourceUtils.getTargetConnection(connection);
-        return target instanceof Proxy && Proxy.getInvocationHandler(target) instanceof Handler handler
-                ? (Connection) handler.target
-                : connection;
+        for (Connection next = connection; next instanceof ConnectionProxy proxy; next = proxy.getTargetConnection()) {
+            if (proxy instanceof Proxy && Proxy.getInvocationHandler(proxy) instanceof Handler handler) {
+                return (Connection) handler.target;
+            }
+        }
+        return connection;
     }
 
     private Object wrap(Class<?> type, Object target, @Nullable Object creator) {
@@ -126,6 +157,9 @@ public final class RollbackObserver {
             if (method.getName().equals("equals")) {
                 return first == proxy || target.equals(first);
             }
+            if (method.getDeclaringClass() == ConnectionProxy.class) {
+                return expose();
+            }
             if (mayHideRollback(target, method.getName(), first)) {
                 listener.beforeUnobservedUse();
             }
@@ -140,9 +174,9 @@ public final class RollbackObserver {
             }
         }
 
-        private Object observeResult(Object proxy, Class<?> type, Object result) {
+        private Object observeResult(Object proxy, Class<?> type, Object result) throws SQLException {
             if (type == Connection.class) {
-                return observed;
+                return forCaller();
             }
             if (type == Statement.class && creator instanceof Statement) {
                 return creator;

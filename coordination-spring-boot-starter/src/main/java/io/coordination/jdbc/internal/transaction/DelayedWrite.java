@@ -122,7 +122,7 @@ public final class DelayedWrite implements InvocationHandler, RollbackObserver.L
             throws Throwable {
         Connection receiver = target;
         if (isDataStatement(method, arguments) && RollbackBehavior.of(target).isObservable()) {
-            receiver = RollbackObserver.observe(target, this);
+            receiver = new RollbackObserver(target, this).proxy();
         } else if (TRANSACTION_METHODS.contains(method.getName())
                 && !(dialect.abortsAfterFailure() && isDataStatement(method, arguments))) {
             beforeUnobservedUse();

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.ConnectionCallback;
@@ -368,7 +369,7 @@ public final class TransactionConnection {
                         .count();
     }
 
-    /** Lets Spring hand out a proxy in place of the connection of a JDBC transaction. */
+    /** Gives Spring's JDBC support a proxy in place of the connection of a JDBC transaction. */
     private record ObservedBinding(
             JdbcTransactionObjectSupport transaction,
             DataSource dataSource,
@@ -385,8 +386,18 @@ public final class TransactionConnection {
                     || !original.getConnection().getClass().getName().startsWith("com.zaxxer.hikari.")) {
                 return null;
             }
-            ConnectionHolder observed =
-                    new ConnectionHolder(RollbackObserver.observe(original.getConnection(), listener), true);
+            RollbackObserver observer = new RollbackObserver(original.getConnection(), listener);
+            ConnectionHolder observed = new ConnectionHolder(original.getConnection(), true) {
+                @Override
+                public Connection getConnection() {
+                    try {
+                        return observer.forCaller();
+                    } catch (SQLException failure) {
+                        throw new CannotGetJdbcConnectionException(
+                                "Could not prepare the connection of the transaction", failure);
+                    }
+                }
+            };
             observed.setSynchronizedWithTransaction(true);
             Optional.ofNullable(original.getDeadline())
                     .ifPresent(deadline -> observed.setTimeoutInMillis(

@@ -3,6 +3,7 @@ package io.coordination.spring.internal.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.pool.HikariProxyConnection;
 import io.coordination.TransactionAbortedException;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.Resource;
@@ -10,9 +11,13 @@ import io.coordination.spring.internal.transaction.Shop.Access;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -56,9 +61,30 @@ class ObservedConnectionTests {
                         assertThat(ofResult).isSameAs(statement);
                         return ofResult.execute("rollback");
                     }));
+            assertAborted(
+                    shop,
+                    () -> new JdbcTemplate(new SingleConnectionDataSource(
+                                    DataSourceUtils.getConnection(shop.bean(DataSource.class)), true))
+                            .execute("rollback"));
+            applicationGetsThePoolsConnection(shop);
             failedBatchInSavepointCommits(shop);
             transactionKeepsItsSettings(shop);
         }
+    }
+
+    private static void applicationGetsThePoolsConnection(Shop shop) {
+        DataSource pool = shop.bean(DataSource.class);
+        long id = shop.createAccount();
+        depositAnd(shop, id, () -> {
+            Connection connection = DataSourceUtils.getConnection(pool);
+            assertThat(connection)
+                    .isInstanceOf(HikariProxyConnection.class)
+                    .isSameAs(shop.jdbc.execute(Statement::getConnection))
+                    .isSameAs(shop.jdbc.execute(DataSourceUtils::getTargetConnection));
+            DataSourceUtils.releaseConnection(connection, pool);
+            shop.deposit(id, () -> {});
+        });
+        assertThat(shop.committedBalance(id)).isEqualTo(2);
     }
 
     private static void failedBatchInSavepointCommits(Shop shop) {
