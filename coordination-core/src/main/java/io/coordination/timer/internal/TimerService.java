@@ -10,7 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public final class TimerService {
     /** Whether the database is known to have the record of {@link TimerStore#markInUse}. A failover may lose it. */
     private volatile boolean isMarked;
 
-    private volatile BiConsumer<String, Duration> observer = (topic, lateness) -> {};
+    private volatile Function<String, Consumer<Duration>> observers = topic -> lateness -> {};
 
     public TimerService(TimerStore store, TimerTopics topics, ProcessId self, TimeSource time, Scheduler scheduler) {
         this.store = store;
@@ -79,9 +80,9 @@ public final class TimerService {
         var unused = active.thenRun(action);
     }
 
-    /** Sets the observer of the topic and the lateness of each timer that this instance fires. */
-    public void observe(BiConsumer<String, Duration> value) {
-        observer = value;
+    /** Sets the source of each topic's observer, which gets the lateness of the timers that this instance fires. */
+    public void observe(Function<String, Consumer<Duration>> value) {
+        observers = value;
     }
 
     /** Returns how long the oldest pending timer has been due. Does not block. */
@@ -96,6 +97,8 @@ public final class TimerService {
             long dueAt = estimate(due);
             store.set(name, due, body, allHeaders);
             store.afterTransaction(dueAt, this::onSet);
+            // Creates the meter, even if other instances fire all timers
+            var unused = observers.apply(name.topic());
         });
     }
 
@@ -170,7 +173,7 @@ public final class TimerService {
             wakeAfter(() -> schedule.nextDelay(time.nanos()));
         } else {
             topics.onFired(fired);
-            fired.forEach(message -> observer.accept(message.row().topic(), message.lateness()));
+            fired.forEach(message -> observers.apply(message.row().topic()).accept(message.lateness()));
             task.request();
         }
     }

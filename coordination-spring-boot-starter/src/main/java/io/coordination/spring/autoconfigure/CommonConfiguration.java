@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.ContextPropagator;
+import io.coordination.journal.DurableOperations;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
@@ -12,6 +13,8 @@ import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
+import io.coordination.spring.internal.operation.AbandonedOperations;
+import io.coordination.spring.internal.operation.OperationRuntime;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.transaction.TransactionManagers;
 import io.coordination.time.TimeSource;
@@ -20,6 +23,7 @@ import io.coordination.work.internal.WorkContext;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -72,6 +76,14 @@ final class CommonConfiguration {
     @Bean
     LinkRuntime coordinationLinkRuntime(CoordinationProperties properties, ConfigurableListableBeanFactory beans) {
         return new LinkRuntime(properties, beans);
+    }
+
+    @Bean
+    OperationRuntime coordinationOperationRuntime(
+            BeanFactory beans,
+            ObjectProvider<DurableOperations> durable,
+            ObjectProvider<AbandonedOperations> abandoned) {
+        return new OperationRuntime(UsedBeans.of(beans), durable, abandoned);
     }
 
     @Bean

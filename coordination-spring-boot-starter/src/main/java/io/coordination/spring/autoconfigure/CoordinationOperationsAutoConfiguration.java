@@ -10,8 +10,6 @@ import io.coordination.operation.OperationSurroundings;
 import io.coordination.spring.actuate.OperationHistory;
 import io.coordination.spring.actuate.OperationTotals;
 import io.coordination.spring.actuate.OperationsView;
-import io.coordination.spring.internal.lifecycle.UsedBeans;
-import io.coordination.spring.internal.operation.OperationRuntime;
 import io.coordination.spring.metrics.ObservedOperations;
 import io.coordination.spring.metrics.OperationObservationConvention;
 import io.coordination.spring.metrics.TurnTimes;
@@ -31,7 +29,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -60,6 +57,7 @@ public final class CoordinationOperationsAutoConfiguration {
             ObjectProvider<OperationSurroundings> surroundings,
             WorkContext workContext,
             Environment environment) {
+        warnIfPhaseTimeoutTooShort(properties.operations().shutdown().timeout(), environment);
         OperationExecutorBuilder builder = properties
                 .operations()
                 .builder()
@@ -72,13 +70,6 @@ public final class CoordinationOperationsAutoConfiguration {
         locks.ifUnique(builder::locks);
         observers.orderedStream().forEach(builder::observer);
         return builder.build();
-    }
-
-    @Bean
-    OperationRuntime coordinationOperationRuntime(
-            CoordinationProperties properties, Environment environment, ApplicationContext context) {
-        warnIfPhaseTimeoutTooShort(properties.operations().shutdown().timeout(), environment);
-        return new OperationRuntime(UsedBeans.of(context));
     }
 
     private static void warnIfPhaseTimeoutTooShort(Duration timeout, Environment environment) {

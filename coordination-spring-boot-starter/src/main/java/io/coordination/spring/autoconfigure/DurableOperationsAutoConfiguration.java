@@ -18,7 +18,6 @@ import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.operation.AbandonedOperations;
-import io.coordination.spring.internal.operation.RecoveryRuntime;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.MissingDataSourceAnalyzer;
 import io.coordination.spring.internal.store.SingleDataSourceCondition;
@@ -30,7 +29,6 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -115,11 +113,6 @@ public final class DurableOperationsAutoConfiguration {
         return SingletonSupplier.of(() -> provider.getIfAvailable(() -> {
             throw new IllegalStateException(errorMessage);
         }))::obtain;
-    }
-
-    @Bean
-    RecoveryRuntime coordinationRecoveryRuntime(ObjectProvider<DurableOperations> operations, BeanFactory beans) {
-        return new RecoveryRuntime(operations::getObject, UsedBeans.of(beans));
     }
 
     @Bean

@@ -12,9 +12,8 @@ final class TimerMeters {
     static void bind(TimerService timers, MeterRegistry registry) {
         Meters meters = new Meters(registry, "coordination.timers.");
         LimitedNames topics = new LimitedNames("topic");
-        timers.observe((topic, lateness) -> meters.with("topic", topics.toTagValue(topic))
-                .timer("lateness", "Time from the due time of a timer until it fired")
-                .record(lateness));
+        timers.observe(topic -> meters.with("topic", topics.toTagValue(topic))
+                .timer("lateness", "Time from the due time of a timer until it fired")::record);
         timers.whenActive(() -> {
             meters.timeGauge(
                     "overdue",

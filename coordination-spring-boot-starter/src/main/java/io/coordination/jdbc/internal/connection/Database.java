@@ -67,18 +67,12 @@ public final class Database {
                 explainer);
     }
 
-    /** Returns the pool that the calling thread would use, which must have no tenant. */
-    public Origin origin() {
-        return Origin.of(connections.dataSource());
-    }
-
-    /** Whether the application has replaced that pool or its URL. Takes no connection. */
-    public boolean isReplaced(Origin origin) {
-        return !origin.isCurrent(connections.dataSource());
+    DataSource dataSource() {
+        return connections.dataSource();
     }
 
     /** See {@link Connections#confirmedSince}. */
-    public Database confirmedSince(Origin former) {
+    Database confirmedSince(Origin former) {
         return new Database(connections.confirmedSince(former), timeout, explainer);
     }
 

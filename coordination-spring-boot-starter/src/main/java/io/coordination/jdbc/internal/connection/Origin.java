@@ -11,17 +11,21 @@ public record Origin(@Nullable DataSource pool, @Nullable Object url) {
     private static final WithoutTenant WORKER = new WithoutTenant();
 
     /** Returns the origin of the calling thread's connections. */
-    public static Origin of(DataSource dataSource) {
+    static Origin of(DataSource dataSource) {
         DataSource pool = KnownDataSources.findPool(dataSource);
         return new Origin(pool, pool == null ? null : KnownDataSources.readUrl(pool));
     }
 
-    /** Whether a thread without a tenant still has this origin. Takes no connection. */
-    boolean isCurrent(DataSource dataSource) {
-        return equals(of(dataSource)) || equals(WORKER.get(() -> of(dataSource)));
+    static Origin withoutTenant(DataSource dataSource) {
+        return WORKER.get(() -> of(dataSource));
     }
 
-    public boolean isKnown() {
+    /** Whether a thread without a tenant still has this origin. Takes no connection. */
+    boolean isCurrent(DataSource dataSource) {
+        return equals(of(dataSource)) || equals(withoutTenant(dataSource));
+    }
+
+    boolean isKnown() {
         return pool != null;
     }
 }

@@ -5,7 +5,6 @@ import io.coordination.jdbc.internal.connection.CachedRead;
 import io.coordination.jdbc.internal.connection.ConnectionGroup;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
-import io.coordination.jdbc.internal.connection.Origin;
 import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.PendingLookupException;
 import io.coordination.jdbc.internal.connection.Session;
@@ -55,12 +54,7 @@ public final class FenceDatabase implements AutoCloseable {
 
     /** @param problem why the table is not used, or not fully; otherwise empty */
     private record Setup(
-            Origin origin,
-            Dialect dialect,
-            String login,
-            @Nullable FenceRows rows,
-            boolean canRaise,
-            String problem) {}
+            Dialect dialect, String login, @Nullable FenceRows rows, boolean canRaise, String problem) {}
 
     final FenceTable table;
     final FenceWaits waits;
@@ -69,13 +63,13 @@ public final class FenceDatabase implements AutoCloseable {
     private final TableSet tables;
     private final @Nullable OwnConnections connections;
     private final @Nullable Database outside;
-    private final CachedRead<Setup> setup = new CachedRead<>(this::readSetup);
+    private final CachedRead<Setup> setup = new CachedRead<>(this::outside, this::readSetup);
     private final SerialTask recheck =
             SerialTask.standalone("Reading the fence table", "coordination-fences", this::recheck);
     private final SerialTask sweeper;
     private final WarningLimit warning = new WarningLimit();
     private final AtomicBoolean isDown = new AtomicBoolean();
-    private volatile @Nullable Setup latest;
+
     private volatile boolean hasRaised;
     private volatile String connectionProblem = "";
 
@@ -113,7 +107,7 @@ public final class FenceDatabase implements AutoCloseable {
                 time,
                 scheduler);
         if (connections != null) {
-            connections.onSwitch(this::forget);
+            connections.onSwitch(setup::forget);
             group.add(connections);
             // Sweep soon, because an instance may not live for an hour
             sweeper.requestAfter(Duration.ofSeconds(ThreadLocalRandom.current().nextInt(150, 450)));
@@ -134,7 +128,7 @@ public final class FenceDatabase implements AutoCloseable {
     }
 
     private Setup readSetup() {
-        Origin origin = outside().origin();
+
         Setup found = outside().call(jdbc -> {
             FenceRows rows = null;
             String problem = "";
@@ -158,10 +152,10 @@ public final class FenceDatabase implements AutoCloseable {
                 problem = String.valueOf(tables.translateFailure(tables.explain(jdbc, failure), "")
                         .getMessage());
             }
-            return new Setup(origin, jdbc.dialect(), jdbc.login(), rows, canRaise, problem);
+            return new Setup(jdbc.dialect(), jdbc.login(), rows, canRaise, problem);
         });
-        Setup former = latest;
-        latest = found;
+        Setup former = setup.getIfKnown();
+
         if (former == null || !Objects.equals(former.rows(), found.rows())) {
             accesses.clear();
         }
@@ -169,23 +163,17 @@ public final class FenceDatabase implements AutoCloseable {
         return found;
     }
 
-    private void forget() {
-        setup.forget();
-        latest = null;
-    }
-
     /** Whether {@link #rows} and {@link #access} are valid. Takes no connection. */
     boolean isKnown() {
-        Setup known = latest;
-        if (known != null && outside().isReplaced(known.origin())) {
-            forget();
+        if (setup.isSwitched()) {
+            setup.forget();
         }
-        return connections == null || latest != null;
+        return connections == null || setup.getIfKnown() != null;
     }
 
     /** Reads the setup if it is unknown. Waits only briefly, because callers may hold all connections of the pool. */
     void lookUp() {
-        if (!isKnown() && setup.tryGetUnless(any -> latest == null) == null) {
+        if (!isKnown() && setup.tryGetCurrent() == null) {
             throw new PendingLookupException(table.name(), setup);
         }
     }
@@ -193,7 +181,7 @@ public final class FenceDatabase implements AutoCloseable {
     /** Like {@link #lookUp()}, but usually needs no further connection of the pool. */
     void lookUp(Session caller) {
         if (connections != null && !isKnown() && connections.verifyAgainst(caller)) {
-            readSetup();
+            setup.readOnCallingThread();
         }
         lookUp();
     }
@@ -219,7 +207,7 @@ public final class FenceDatabase implements AutoCloseable {
     }
 
     void warnOfFallback() {
-        Setup known = latest;
+        Setup known = setup.getIfKnown();
         String problem = known == null || known.problem().isEmpty() ? connectionProblem : known.problem();
         if (!problem.isEmpty() && warning.once()) {
             log.warn("Fenced locks fall back to advisory locks, which protect only reads in transactions. {}", problem);
@@ -228,14 +216,14 @@ public final class FenceDatabase implements AutoCloseable {
 
     @Nullable
     FenceRows rows() {
-        Setup known = latest;
+        Setup known = setup.getIfKnown();
         return known == null ? null : known.rows();
     }
 
     /** Returns null unless tokens can be raised without the pool. */
     @Nullable
     FenceRows raisableRows() {
-        Setup known = latest;
+        Setup known = setup.getIfKnown();
         if (known == null || connections == null || !known.dialect().isSupported()) {
             return null;
         }
@@ -249,14 +237,13 @@ public final class FenceDatabase implements AutoCloseable {
     /** Returns null unless tokens can be raised on this connection. Needs no other connection. */
     @Nullable
     FenceRows raisableRowsOn(Session jdbc) {
-        Setup known = latest;
+        Setup known = setup.getIfKnown();
         return known != null && !isDown.get() && access(jdbc, known) == Access.DIRECT ? raisableRows() : null;
     }
 
     /** Whether the data source would give the calling thread a connection of this database's pool. */
     boolean isSelectedBy(DataSource source) {
-        Setup known = latest;
-        return known != null && known.origin().isKnown() && known.origin().equals(Origin.of(source));
+        return setup.isSelectedBy(source);
     }
 
     /** Whether the connection is already known to have {@linkplain Access#DIRECT direct access}. */
@@ -265,18 +252,18 @@ public final class FenceDatabase implements AutoCloseable {
     }
 
     Access access(Session caller) {
-        Setup former = latest;
-        // Behind a data source of an unknown kind, only another login shows that the pool may have been replaced
+        Setup former = setup.getIfKnown();
+
         if (former != null
-                && !former.origin().isKnown()
+                && !setup.noticesSwitches()
                 && !accesses.containsKey(DriverTransactionStatus.unwrap(caller.connection()))
                 && !former.login().equals(caller.login())
-                && setup.tryGetUnless(any -> true) == null
+                && setup.tryRefresh() == null
                 && !isRouted()) {
             throw new PendingLookupException(table.name(), setup);
         }
         lookUp(caller);
-        Setup known = latest;
+        Setup known = setup.getIfKnown();
         return known == null ? Access.NONE : access(caller, known);
     }
 
@@ -306,7 +293,7 @@ public final class FenceDatabase implements AutoCloseable {
 
     void onFailure(RuntimeException failure) {
         if (failure instanceof MissingTableException) {
-            forget();
+            setup.forget();
         }
         if (isDown.compareAndSet(false, true)) {
             log.warn(

@@ -3,7 +3,6 @@ package io.coordination.jdbc.internal.schema;
 import io.coordination.jdbc.internal.connection.CachedRead;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Destination;
-import io.coordination.jdbc.internal.connection.Origin;
 import io.coordination.jdbc.internal.connection.PendingLookupException;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
@@ -29,7 +28,6 @@ public final class TableLocation {
 
     /** @param schemaPrefix the schema and a dot, or an empty string if the configured name needs none */
     private record Place(
-            Origin origin,
             Dialect dialect,
             Destination destination,
             int urlHash,
@@ -44,7 +42,6 @@ public final class TableLocation {
     /** A connection that was rejected may have got its privileges since. */
     private static final long RECHECK_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Database database;
     private final String table;
 
     private final CachedRead<Place> place;
@@ -55,18 +52,14 @@ public final class TableLocation {
     /** @param table one of the feature's tables, which share a schema */
     public TableLocation(Database database, String table) {
         this.table = table;
-        this.database = database;
-        this.place = new CachedRead<>(this::readPlace);
+
+        this.place = new CachedRead<>(() -> database, this::readPlace);
     }
 
     private Place readPlace() {
-        Origin origin = database.origin();
         Place former = place.getIfKnown();
-        if (former == null) {
-            return database.call(jdbc -> readPlace(jdbc, origin));
-        }
-        Place present = database.confirmedSince(former.origin()).call(jdbc -> readPlace(jdbc, origin));
-        if (!present.destination().equals(former.destination())) {
+        Place present = place.confirmedDatabase().call(this::readPlace);
+        if (former != null && !present.destination().equals(former.destination())) {
             log.warn(
                     "The table {} is in another database or schema from now on. The starter does not move its rows, including those that were written during the switch.",
                     table);
@@ -74,12 +67,11 @@ public final class TableLocation {
         return present;
     }
 
-    private Place readPlace(Session jdbc, Origin origin) {
+    private Place readPlace(Session jdbc) {
         Dialect dialect = jdbc.dialect();
         jdbc.execute("select 1 from " + table + " where 1 = 0");
         String qualified = table.contains(".") ? table : dialect.qualify(jdbc, table);
         return new Place(
-                origin,
                 dialect,
                 jdbc.destination(),
                 jdbc.urlHash(),
@@ -117,7 +109,7 @@ public final class TableLocation {
      */
     public Optional<String> findPrefix(Session caller) {
         // On the same server, a connection of a new pool still reaches the former tables, which nobody reads
-        Place known = place.tryGetUnless(former -> database.isReplaced(former.origin()));
+        Place known = place.tryGetCurrent();
         if (known == null) {
             return Optional.of(requireFormerDestination(caller).schemaPrefix());
         }
@@ -144,12 +136,12 @@ public final class TableLocation {
                 && (last.isReached() || System.nanoTime() - last.at() < RECHECK_AFTER_NANOS)) {
             return last;
         }
-        Place known = cached.origin().isKnown() ? cached : lookForSwitch(caller, cached);
+        Place known = place.noticesSwitches() ? cached : lookForSwitch(caller, cached);
         boolean isReached = reaches(caller, known);
         if (!isReached) {
             // The second look reports a missing table, and notices a restarted server
-            boolean isOfAnotherPool = known.origin().isKnown() && known.urlHash() != caller.urlHash();
-            known = isOfAnotherPool ? place.refresh() : Objects.requireNonNullElse(lookAgain(), known);
+            boolean isOfAnotherPool = place.noticesSwitches() && known.urlHash() != caller.urlHash();
+            known = isOfAnotherPool ? place.refresh() : Objects.requireNonNullElse(place.tryRefresh(), known);
             isReached = reaches(caller, known);
         }
         Check check = new Check(known, isReached, System.nanoTime());
@@ -157,10 +149,9 @@ public final class TableLocation {
         return check;
     }
 
-    /** Behind a data source of an unknown kind, only a new connection that leads elsewhere shows a switch. */
     private Place lookForSwitch(Session caller, Place cached) {
         if (cached.urlHash() != caller.urlHash()) {
-            Place present = lookAgain();
+            Place present = place.tryRefresh();
             if (present == null) {
                 throw new PendingLookupException(table, place);
             }
@@ -169,11 +160,7 @@ public final class TableLocation {
         // Another schema under the same URL is usually that of a tenant, who may hold the last connection of the pool
         return cached.destination().equals(caller.destination())
                 ? cached
-                : Objects.requireNonNullElse(lookAgain(), cached);
-    }
-
-    private @Nullable Place lookAgain() {
-        return place.tryGetUnless(former -> true);
+                : Objects.requireNonNullElse(place.tryRefresh(), cached);
     }
 
     private boolean reaches(Session caller, Place own) {

@@ -64,7 +64,7 @@ public final class JdbcTimerStore implements TimerStore {
         this.database = new Database(connections, DurableTables.TIMEOUT, timerTable);
         this.transaction = new CallersTransaction(outbox.transaction.dataSource(), timerTable);
         this.writer = new TimerWriter(tables, outbox, transaction);
-        this.format = new CachedRead<>(() -> prepare(createTable));
+        this.format = new CachedRead<>(() -> database, () -> prepare(createTable));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.coordination.spring.internal.annotation.Mocks;
 import io.coordination.spring.internal.annotation.ProxyMethod;
 import io.coordination.spring.internal.lifecycle.StarterBeans;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -40,10 +42,11 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
     /** Spring does not show whether a factory bean has created its object. */
     private final Map<String, Object> createdSingletons = new ConcurrentHashMap<>();
 
-    /** Pairs of a bean's name and one of its classes or methods. */
-    private final Set<List<?>> passed = ConcurrentHashMap.newKeySet();
+    /** The methods that have been passed on, by the name of their bean and then by its class. */
+    private final Map<String, Map<Class<?>, Set<Method>>> passed = new ConcurrentHashMap<>();
 
-    private volatile boolean isValidated;
+    /** Null until the beans that are known at startup have been checked. */
+    private volatile @Nullable AnnotationValidator startup;
 
     public AnnotatedBeans(ConfigurableListableBeanFactory beans, Supplier<AnnotationValidator> validators) {
         this.beans = beans;
@@ -64,8 +67,9 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
         if (beans.getMergedBeanDefinition(name).isSingleton()) {
             createdSingletons.put(name, bean);
         }
-        if (isValidated) {
-            takeNewMethods(name, type, bean).ifPresent(found -> validators.get().registerLate(found));
+        AnnotationValidator first = startup;
+        if (first != null) {
+            takeNewMethods(name, type, bean).ifPresent(found -> validators.get().registerLate(found, first));
         }
         return bean;
     }
@@ -80,7 +84,7 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
             }
         }
         // The checks may have created further beans
-        isValidated = true;
+        startup = validator;
         List.copyOf(realClasses.keySet()).forEach(name -> inspect(name).ifPresent(validator::check));
         validator.finish();
     }
@@ -107,13 +111,16 @@ public final class AnnotatedBeans implements BeanPostProcessor, SmartInitializin
     }
 
     private Optional<AnnotatedBean> takeNewMethods(String name, Class<?> type, @Nullable Object instance) {
-        if (!passed.add(List.of(name, type)) || Mocks.isMock(ProxyMethod.getUltimateTarget(instance))) {
+        Map<Class<?>, Set<Method>> byClass = passed.computeIfAbsent(name, unused -> new ConcurrentHashMap<>());
+        if (byClass.putIfAbsent(type, Set.of()) != null || Mocks.isMock(ProxyMethod.getUltimateTarget(instance))) {
             return Optional.empty();
         }
-        List<Method> methods = AnnotationIndex.find(type, AnnotatedMethods.ANNOTATIONS).stream()
-                .filter(method -> !passed.contains(List.of(name, method.getName())))
-                .toList();
-        methods.forEach(method -> passed.add(List.of(name, method.getName())));
+        List<Method> methods = new ArrayList<>(AnnotationIndex.find(type, AnnotatedMethods.ANNOTATIONS));
+        byClass.values().stream()
+                .flatMap(Set::stream)
+                .forEach(declared ->
+                        methods.removeAll(List.of(declared, AopUtils.getMostSpecificMethod(declared, type))));
+        byClass.put(type, Set.copyOf(methods));
         return methods.isEmpty() ? Optional.empty() : Optional.of(new AnnotatedBean(name, type, instance, methods));
     }
 

@@ -7,7 +7,9 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.internal.annotation.AnnotatedBean;
 import io.coordination.spring.internal.annotation.MethodNames;
 import io.coordination.spring.internal.annotation.Signatures;
+import io.coordination.spring.internal.lifecycle.StartGate;
 import io.coordination.spring.internal.lifecycle.StarterBeans;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.lock.DeclaredLock;
 import io.coordination.spring.internal.lock.PermitCountValidator;
 import io.coordination.spring.internal.message.ListenerMethods;
@@ -49,6 +51,7 @@ public final class AnnotationValidator {
     private final Set<Class<?>> inspectedTypes = new HashSet<>();
     private final Set<String> lockNames = new TreeSet<>();
     private final List<String> problems = new ArrayList<>();
+    private volatile boolean hasJobs;
 
     public AnnotationValidator(
             ConfigurableListableBeanFactory beans,
@@ -87,15 +90,21 @@ public final class AnnotationValidator {
     }
 
     /** A problem is only logged, because it must not make the other methods of the bean unusable. */
-    void registerLate(AnnotatedBean bean) {
-        boolean hadJobs = annotatedMethods.expectsJobs();
+    void registerLate(AnnotatedBean bean, AnnotationValidator startup) {
         try {
-            check(bean);
-            listeners.register();
+            // A listener's topic must be added before the bean's other uses start the links
+            beans.getBeanProvider(LinkRuntime.class).stream()
+                    .map(links -> links.gate)
+                    .findFirst()
+                    .orElseGet(StartGate::new)
+                    .delayStartsDuring(() -> {
+                        check(bean);
+                        listeners.register();
+                    });
         } catch (RuntimeException failure) {
             problems.add(failure.toString());
         }
-        if (!hadJobs && annotatedMethods.expectsJobs()) {
+        if (hasJobs && !startup.hasJobs) {
             problems.add(
                     "its job was unknown at startup, so it only takes the lock, and each instance may run a tick.");
         }
@@ -143,6 +152,9 @@ public final class AnnotationValidator {
                     methodProblems.add(violation);
                 }
                 AnnotatedMethod annotated = annotatedMethods.read(method, type, methodProblems);
+                if (annotated.job() != null) {
+                    hasJobs = true;
+                }
                 for (DeclaredLock lock : annotated.declaredLocks()) {
                     lockNames.add(lock.name());
                     permitValidator.check(lock.name(), lock.options().permits(), location, methodProblems);

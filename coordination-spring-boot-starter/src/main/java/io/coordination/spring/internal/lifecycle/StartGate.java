@@ -57,6 +57,18 @@ public final class StartGate {
         }
     }
 
+    /** Does not wait for a start that has begun, which may need a bean that the caller is creating. */
+    public void delayStartsDuring(Runnable action) {
+        boolean isLocked = lock.tryLock();
+        try {
+            action.run();
+        } finally {
+            if (isLocked) {
+                lock.unlock();
+            }
+        }
+    }
+
     /** Returns why the last attempt to start has failed, or null if it has not. */
     public @Nullable Throwable failure() {
         return failure;

@@ -140,7 +140,15 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     private void subscribeWaiting(CrossInstanceSynchronizer synchronizer) {
         for (Subscriber<?> next = unsubscribed.poll(); next != null; next = unsubscribed.poll()) {
             warnIfNodeIdIsRandom(next);
-            synchronizer.subscribe(topics.obtain().configure(next));
+            try {
+                synchronizer.subscribe(topics.obtain().configure(next));
+            } catch (RuntimeException failure) {
+                if (startedSynchronizer == null) {
+                    // The start is repeated
+                    unsubscribed.add(next);
+                }
+                throw failure;
+            }
         }
     }
 

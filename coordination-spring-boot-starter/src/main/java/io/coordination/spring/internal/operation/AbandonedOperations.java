@@ -3,9 +3,6 @@ package io.coordination.spring.internal.operation;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
-import io.coordination.spring.internal.lifecycle.FeatureRuntime;
-import io.coordination.spring.internal.lifecycle.Lifecycles;
-import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -23,7 +20,7 @@ import org.slf4j.Logger;
  * Reports the open operations in the journal, if this application has no durable operation and so does not recover
  * any. That happens after a return to an earlier version. The checks become rarer, until they are 15 minutes apart. A journal that no process uses is checked once an hour.
  */
-public final class AbandonedOperations implements FeatureRuntime {
+public final class AbandonedOperations {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
@@ -36,7 +33,7 @@ public final class AbandonedOperations implements FeatureRuntime {
 
     private final Supplier<@Nullable Map<String, Long>> query;
     private final BooleanSupplier hasDurableOperations;
-    private final SerialTask task;
+    final SerialTask task;
 
     // Accessed only by the task
     private Duration delay = FIRST_DELAY;
@@ -58,15 +55,7 @@ public final class AbandonedOperations implements FeatureRuntime {
                 scheduler);
     }
 
-    @Override
-    public void register(Lifecycles lifecycles) {
-        lifecycles
-                .add("AbandonedOperations", Phases.RECOVERY)
-                .onEveryStart(this::start)
-                .onStop(Lifecycles.immediately(task::cancel));
-    }
-
-    private void start() {
+    void start() {
         task.resume();
         if (!hasDurableOperations.getAsBoolean()) {
             task.requestAfter(FIRST_DELAY);

@@ -45,7 +45,7 @@ public final class TransactionManagers
     /** Moves the trackers behind the listeners that other beans have added in the meantime. */
     @Override
     public void afterSingletonsInstantiated() {
-        managers.forEach(TransactionTracker::attachTo);
+        managers.forEach(manager -> TransactionTracker.attachTo(manager).add(this));
     }
 
     @Override
