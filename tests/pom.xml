@@ -16,7 +16,7 @@
     <description>Modules that contain only tests, and are not published</description>
 
     <modules>
-        <module>simulations</module>
+        <module>core</module>
         <module>compatibility</module>
     </modules>
 

@@ -1,16 +1,13 @@
 package io.coordination.causal;
 
 import io.coordination.causal.MessageRefusedException.Reason;
-import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.Futures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,14 +107,7 @@ final class CommittedMessages {
         synchronized (waiting) {
             finish = allSent;
         }
-        try {
-            finish.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException | ExecutionException timedOut) {
-            return false;
-        } catch (InterruptedException interrupted) {
-            InterruptibleThread.interruptAgain();
-        }
-        return true;
+        return Futures.await(finish, timeout) || Thread.currentThread().isInterrupted();
     }
 
     private void publishAll() {

@@ -12,6 +12,7 @@ import io.coordination.channel.MemberChange;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Stepper;
+import io.coordination.runtime.internal.Futures;
 import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.util.List;
@@ -19,8 +20,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -194,7 +193,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         if (isClosed.getAndSet(true)) {
             return;
         }
-        await(finish().toCompletableFuture(), shutdownTimeout);
+        Futures.await(finish().toCompletableFuture(), shutdownTimeout);
         List<Publication> unsent = stepper.take(now -> publications.close());
         stepper.act(now -> unsent.forEach(this::failDeferred));
         CompletableFuture<MessageId> delivered = stepper.take(now -> publications.whenAllDelivered());
@@ -202,7 +201,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         Duration timeout = isAwaitingDelivery || shutdownTimeout.compareTo(SHORT_SHUTDOWN_TIMEOUT) < 0
                 ? shutdownTimeout
                 : SHORT_SHUTDOWN_TIMEOUT;
-        boolean isUnconfirmed = delivered != null && !await(delivered, timeout) && isAwaitingDelivery;
+        boolean isUnconfirmed = delivered != null && !Futures.await(delivered, timeout) && isAwaitingDelivery;
         if (isUnconfirmed || unsent.stream().anyMatch(Publication::isAwaited)) {
             observers.tell(MessageObserver::leftEarly);
         }
@@ -228,18 +227,6 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         String detail = "This instance is shutting down, and has not joined since it started.";
         effects.runOnWorkerAfterStep(() -> deferred.confirmed.completeExceptionally(
                 refusalFactory.create(deferred.topic, Reason.CLOSED, detail, null)));
-    }
-
-    private static boolean await(CompletableFuture<?> future, Duration timeout) {
-        try {
-            future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return true;
-        } catch (TimeoutException | ExecutionException expired) {
-            return false;
-        } catch (InterruptedException interrupted) {
-            InterruptibleThread.interruptAgain();
-            return false;
-        }
     }
 
     // ---- steps

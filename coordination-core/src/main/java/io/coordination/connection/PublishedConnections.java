@@ -14,6 +14,7 @@ import io.coordination.connection.KnownConnections.ReceivedReport;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Stepper;
+import io.coordination.runtime.internal.Futures;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.StateManagers;
@@ -27,10 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -234,13 +232,8 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         CompletableFuture<?>[] closeFutures = connectionsToClose.stream()
                 .map(stateManager -> stateManager.transitionToAsync(ConnectionState.CLOSED))
                 .toArray(CompletableFuture<?>[]::new);
-        try {
-            CompletableFuture.allOf(closeFutures).get(SHUTDOWN_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException interrupted) {
-            InterruptibleThread.interruptAgain();
-        } catch (ExecutionException | TimeoutException ex) {
-            // The other instances will then mark this connection as suspected
-        }
+        // After a timeout, the other instances mark the connections as suspected
+        Futures.await(CompletableFuture.allOf(closeFutures), Duration.ofMillis(SHUTDOWN_TIMEOUT_MILLIS));
         stepper.close();
     }
 }

@@ -7,7 +7,7 @@ import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.StateTransfer;
 import io.coordination.causal.Subscriber;
-import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.internal.Futures;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
@@ -16,10 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -205,21 +202,11 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         if (isClosed.getAndSet(true)) {
             return;
         }
-        await(stopListeners(), HANDLER_SHUTDOWN_TIMEOUT);
+        Futures.await(stopListeners(), HANDLER_SHUTDOWN_TIMEOUT);
         topics.allListeners().forEach(listener -> listener.invoker().interruptAll());
         CompletableFuture<@Nullable Void> departure = topics.leave();
         topics.waivers.close();
         broadcast.close();
-        await(departure, DATABASE_SHUTDOWN_TIMEOUT);
-    }
-
-    private static void await(CompletableFuture<?> future, Duration timeout) {
-        try {
-            future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException | ExecutionException failure) {
-            log.debug("Continuing the shutdown. Other instances will handle the remaining messages.", failure);
-        } catch (InterruptedException interrupted) {
-            InterruptibleThread.interruptAgain();
-        }
+        Futures.await(departure, DATABASE_SHUTDOWN_TIMEOUT);
     }
 }

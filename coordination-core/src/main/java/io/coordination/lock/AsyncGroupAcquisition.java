@@ -1,10 +1,10 @@
 package io.coordination.lock;
 
+import io.coordination.runtime.internal.Futures;
 import io.coordination.time.TimeSource;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,7 @@ final class AsyncGroupAcquisition {
                 group.releaseAll();
             }
         } catch (RuntimeException | Error failure) {
-            fail(failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure);
+            fail(Futures.unwrap(failure));
         }
     }
 

@@ -4,22 +4,21 @@ import io.coordination.lock.BatchSender.SentCall;
 import io.coordination.lock.CallQueue.Batch;
 import io.coordination.lock.CallQueue.Limits;
 import io.coordination.lock.CallQueue.Reply;
-import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.Futures;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -136,14 +135,8 @@ final class BatchDispatcher {
 
     /** Stops accepting calls, and waits up to one second for the responses to earlier calls. */
     void close() {
-        try {
-            if (!withLock(this::stop)) {
-                drained.get(Math.min(limits.timeout().toNanos(), TimeUnit.SECONDS.toNanos(1)), TimeUnit.NANOSECONDS);
-            }
-        } catch (ExecutionException | TimeoutException delayed) {
-            log.debug("The store did not respond to all calls before it was closed", delayed);
-        } catch (InterruptedException interrupted) {
-            InterruptibleThread.interruptAgain();
+        if (!withLock(this::stop)) {
+            Futures.await(drained, Collections.min(List.of(limits.timeout(), Duration.ofSeconds(1))));
         }
         alarm.close();
     }
@@ -257,8 +250,7 @@ final class BatchDispatcher {
                 responses.add(Objects.requireNonNull(sent.response().join(), "The store returned no response."));
                 hasSuccess = true;
             } catch (RuntimeException failed) {
-                failure =
-                        failed instanceof CompletionException && failed.getCause() != null ? failed.getCause() : failed;
+                failure = Futures.unwrap(failed);
                 responses.add(StoreCall.createUnknownAnswer(sent.call().kind, failure));
             }
         }

@@ -1,8 +1,7 @@
 package io.coordination.tls;
 
+import io.coordination.runtime.internal.Digests;
 import java.net.Socket;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -23,13 +22,8 @@ final class PinnedKeyTrustManager extends X509ExtendedTrustManager {
 
     /** Returns the SHA-256 digest of the SubjectPublicKeyInfo, as in RFC 7469, but in URL-safe Base64. */
     static String fingerprintOf(PublicKey key) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(
-                    "SHA-256 is not available, although every Java runtime must provide it.", e);
-        }
+        byte[] digest = Digests.of("SHA-256", key.getEncoded());
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
     }
 
     void verifyChain(Certificate[] chain) throws CertificateException {

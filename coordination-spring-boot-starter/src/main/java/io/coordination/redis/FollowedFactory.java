@@ -1,6 +1,7 @@
 package io.coordination.redis;
 
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.Futures;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +62,7 @@ final class FollowedFactory implements AutoCloseable {
     /** Returns the origin for a thread without thread-locals, because a proxy may select the factory of a tenant. */
     FactoryOrigin origin() {
         return factory instanceof Advised
-                ? RedisDriver.await(CompletableFuture.supplyAsync(() -> FactoryOrigin.of(factory), workers))
+                ? Futures.join(CompletableFuture.supplyAsync(() -> FactoryOrigin.of(factory), workers))
                 : FactoryOrigin.of(factory);
     }
 

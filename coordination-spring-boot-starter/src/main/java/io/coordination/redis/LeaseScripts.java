@@ -12,6 +12,7 @@ import io.coordination.lock.internal.RequestDeadline;
 import io.coordination.redis.RedisDriver.Invocation;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +91,7 @@ final class LeaseScripts implements LeaseBatches {
         }
         CompletableFuture<Boolean> probe = sharding.detect();
         if (probe.isDone() || !isAsynchronous()) {
-            RedisDriver.await(probe);
+            Futures.join(probe);
             return call.apply(requests);
         }
         CompletableFuture<List<CompletableFuture<A>>> answers = probe.whenCompleteAsync(
@@ -192,7 +193,7 @@ final class LeaseScripts implements LeaseBatches {
                                 + ", so it was released. See coordination.redis.wait-replicas.")));
             }
         }
-        release(releases).forEach(RedisDriver::await);
+        release(releases).forEach(Futures::join);
         return results;
     }
 
@@ -207,7 +208,7 @@ final class LeaseScripts implements LeaseBatches {
         if (replicationDriver != null) {
             return null;
         }
-        RedisDriver.await(sharding.detect());
+        Futures.join(sharding.detect());
         Invocation invocation = new Invocation(
                 withHighestTokenKey(List.of(key(request.resource()))),
                 List.of(
@@ -215,8 +216,8 @@ final class LeaseScripts implements LeaseBatches {
                         request.ticket().toString(),
                         request.holder().thread(),
                         AcquireScriptCodec.toMicros(request.lease())));
-        long tokenBase = (Long)
-                RedisDriver.await(runBeforeDeadline(connections.mainDriver(), REACQUIRE, List.of(invocation), request)
+        long tokenBase =
+                (Long) Futures.join(runBeforeDeadline(connections.mainDriver(), REACQUIRE, List.of(invocation), request)
                                 .get(0))
                         .get(0);
         return tokenBase == 0 ? null : new AcquireAnswer.Granted(tokenBase, request.sentAt(), false);
@@ -270,7 +271,7 @@ final class LeaseScripts implements LeaseBatches {
                 .mapToObj(awaitedLocks::get)
                 .toList();
         if (answers.stream().allMatch(CompletableFuture::isCompletedExceptionally)) {
-            answers.forEach(RedisDriver::await);
+            answers.forEach(Futures::join);
         }
         return available;
     }

@@ -2,6 +2,7 @@ package io.coordination.redis;
 
 import io.coordination.redis.LettuceConnector.OpenConnection;
 import io.coordination.redis.RedisDriver.Invocation;
+import io.coordination.runtime.internal.Futures;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisNoScriptException;
@@ -75,7 +76,7 @@ final class LettuceDriver implements RedisDriver {
         CompletableFuture<List<CompletableFuture<List<?>>>> sent = activeConnection()
                 .handle((activeConnection, failure) -> {
                     if (failure != null) {
-                        throw translate(unwrap(failure));
+                        throw translate(Futures.unwrap(failure));
                     }
                     return run(activeConnection, script, invocations);
                 });
@@ -210,7 +211,7 @@ final class LettuceDriver implements RedisDriver {
     }
 
     private <T> T await(OpenConnection activeConnection, CompletionStage<T> reply) {
-        return RedisDriver.await(handleFailure(activeConnection, withTimeout(reply)));
+        return Futures.join(handleFailure(activeConnection, withTimeout(reply)));
     }
 
     /**
@@ -219,7 +220,7 @@ final class LettuceDriver implements RedisDriver {
      */
     private <T> CompletableFuture<T> handleFailure(OpenConnection activeConnection, CompletableFuture<T> reply) {
         return reply.exceptionally(wrapped -> {
-            Throwable failure = unwrap(wrapped);
+            Throwable failure = Futures.unwrap(wrapped);
             if (failure instanceof TimeoutException
                     || failure instanceof RedisCommandTimeoutException
                     || String.valueOf(failure.getMessage()).contains("READONLY")) {
@@ -246,7 +247,7 @@ final class LettuceDriver implements RedisDriver {
         try {
             return reply.join();
         } catch (CompletionException | CancellationException failure) {
-            throw translate(unwrap(failure));
+            throw translate(Futures.unwrap(failure));
         }
     }
 
@@ -259,10 +260,6 @@ final class LettuceDriver implements RedisDriver {
         return translatedFailure != null
                 ? translatedFailure
                 : new RedisSystemException("Redis call failed: " + failure, failure);
-    }
-
-    private static Throwable unwrap(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     private static <T> CompletableFuture<T> withTimeout(CompletionStage<T> reply) {

@@ -1,10 +1,10 @@
 package io.coordination.redis;
 
+import io.coordination.runtime.internal.Futures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /**
@@ -36,15 +36,6 @@ interface RedisDriver extends AutoCloseable {
         void close();
     }
 
-    /** Waits for the given reply and returns it, or rethrows the failure of the call. */
-    static <T> T await(CompletableFuture<T> reply) {
-        try {
-            return reply.join();
-        } catch (CompletionException failure) {
-            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
-        }
-    }
-
     static IllegalStateException replicaWaitUnsupportedException() {
         return new IllegalStateException(
                 "coordination.redis.wait-replicas requires Lettuce, which Spring Boot uses by default,"
@@ -67,7 +58,7 @@ interface RedisDriver extends AutoCloseable {
 
     /** Runs one invocation and blocks until Redis has replied. */
     default List<?> call(Script script, List<String> keys, String... arguments) {
-        return await(
+        return Futures.join(
                 run(script, List.of(new Invocation(keys, List.of(arguments)))).get(0));
     }
 

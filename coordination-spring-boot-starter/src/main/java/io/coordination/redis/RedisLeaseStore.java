@@ -10,6 +10,7 @@ import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
+import io.coordination.runtime.internal.Futures;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
@@ -48,7 +49,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
 
     @Override
     public AcquireAnswer acquire(LeaseRequest request) {
-        return RedisDriver.await(scripts.acquire(List.of(request)).get(0));
+        return Futures.join(scripts.acquire(List.of(request)).get(0));
     }
 
     @Override
@@ -58,12 +59,12 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
 
     @Override
     public RenewAnswer renew(LeaseRequest request) {
-        return RedisDriver.await(scripts.renew(List.of(request)).get(0));
+        return Futures.join(scripts.renew(List.of(request)).get(0));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket) {
-        RedisDriver.await(
+        Futures.join(
                 scripts.release(List.of(new LeaseRelease(resource, ticket))).get(0));
     }
 

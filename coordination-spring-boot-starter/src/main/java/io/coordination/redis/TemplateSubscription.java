@@ -1,6 +1,7 @@
 package io.coordination.redis;
 
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.Futures;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -69,8 +70,7 @@ final class TemplateSubscription implements RedisDriver.ChannelSubscription, Mes
     }
 
     private void awaitConfirmation() {
-        if (!RedisDriver.await(
-                confirmed.completeOnTimeout(false, RedisDriver.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))) {
+        if (!Futures.join(confirmed.completeOnTimeout(false, RedisDriver.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))) {
             // An unresponsive server would not confirm the unsubscribe either
             close();
             JedisAccess.disconnect(connection);

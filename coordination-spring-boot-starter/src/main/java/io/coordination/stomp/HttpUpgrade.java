@@ -1,9 +1,8 @@
 package io.coordination.stomp;
 
+import io.coordination.runtime.internal.Digests;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
@@ -114,12 +113,8 @@ final class HttpUpgrade {
     }
 
     private static String computeAcceptKey(String key) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-1").digest((key + GUID).getBytes(StandardCharsets.US_ASCII));
-            return Base64.getEncoder().encodeToString(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-1 must be available on every Java platform.", e);
-        }
+        byte[] hash = Digests.of("SHA-1", (key + GUID).getBytes(StandardCharsets.US_ASCII));
+        return Base64.getEncoder().encodeToString(hash);
     }
 
     private static Matcher firstLine(HttpHead head, Pattern pattern) throws BadInputException {

@@ -1,13 +1,12 @@
 package io.coordination.stomp;
 
+import io.coordination.runtime.internal.Futures;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Tracks the open pipes (WebSocket connections that carry frames) of a {@link Dialer} or {@link Hub} until their
@@ -61,15 +60,9 @@ final class OpenPipes {
     }
 
     private static boolean awaitClosed(List<StompPipe> open, long millis) {
-        try {
-            CompletableFuture.allOf(open.stream().map(pipe -> pipe.closeFuture).toArray(CompletableFuture<?>[]::new))
-                    .get(millis, TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException | ExecutionException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Futures.await(
+                CompletableFuture.allOf(
+                        open.stream().map(pipe -> pipe.closeFuture).toArray(CompletableFuture<?>[]::new)),
+                Duration.ofMillis(millis));
     }
 }

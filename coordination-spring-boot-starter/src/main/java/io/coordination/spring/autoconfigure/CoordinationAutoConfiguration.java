@@ -19,6 +19,7 @@ import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import io.coordination.spring.autoconfigure.internal.startup.CoordinationFailureAnalyzer;
 import io.coordination.spring.autoconfigure.internal.startup.SpringVersions;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
 import io.coordination.spring.internal.lock.LockRuntime;
@@ -218,8 +219,9 @@ public final class CoordinationAutoConfiguration {
     }
 
     @Bean
-    LockRuntime coordinationLockRuntime(DistributedLockManager locks) {
-        return new LockRuntime(locks);
+    LockRuntime coordinationLockRuntime(
+            DistributedLockManager locks, CoordinationNode node, LinkRuntime links, ListableBeanFactory beans) {
+        return new LockRuntime(locks, !node.store().equals("local"), links.gate, beans);
     }
 
     @Bean

@@ -9,7 +9,6 @@ import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
 import io.coordination.spring.internal.lifecycle.ApplicationEvents;
-import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.link.ClusterName;
 import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
@@ -100,16 +99,5 @@ public final class CoordinationDiscoveryAutoConfiguration {
     @Bean
     PeerStatus coordinationPeerStatus(LocalInstance localInstance, Discovery discovery) {
         return new PeerStatus(localInstance.nodeId(), localInstance.cluster(), discovery);
-    }
-
-    @Bean
-    FeatureRuntime coordinationDiscoveryRuntime(
-            ObjectProvider<Discovery> discovery,
-            NodeIdClaim claim,
-            LinkRuntime links,
-            CoordinationProperties properties,
-            ObjectProvider<SslBundles> bundles) {
-        Links.validate(properties.peers(), bundles);
-        return lifecycles -> links.addDiscovery(lifecycles, discovery::getObject, claim);
     }
 }

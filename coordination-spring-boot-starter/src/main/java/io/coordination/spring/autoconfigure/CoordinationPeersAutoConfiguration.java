@@ -13,8 +13,6 @@ import io.coordination.peer.PeerLeaseStoreBuilder;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
 import io.coordination.spring.internal.lifecycle.ApplicationEvents;
-import io.coordination.spring.internal.lifecycle.FeatureRuntime;
-import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.PeerReadiness;
@@ -108,22 +106,6 @@ public final class CoordinationPeersAutoConfiguration {
             builder.tokenCeiling(instance.directory());
         }
         return builder.build();
-    }
-
-    /**
-     * Starts the links and the lease store. The links are closed only when their bean is destroyed, after all locks
-     * have been released.
-     */
-    @Bean
-    FeatureRuntime coordinationPeerRuntime(
-            ObjectProvider<PeerChannel> channel, ObjectProvider<PeerLeaseStore> store, LinkRuntime links) {
-        return lifecycles -> links.addLinks(lifecycles, () -> {
-            PeerLeaseStore leaseStore = store.getIfAvailable();
-            channel.ifAvailable(PeerChannel::start);
-            if (leaseStore != null) {
-                leaseStore.start();
-            }
-        });
     }
 
     @Bean

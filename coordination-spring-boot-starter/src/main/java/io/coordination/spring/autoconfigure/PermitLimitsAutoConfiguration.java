@@ -1,13 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
-import io.coordination.spring.actuate.CoordinationNode;
-import io.coordination.spring.internal.lifecycle.FeatureRuntime;
-import io.coordination.spring.internal.lifecycle.Phases;
-import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.permits.PermitLimits;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -28,19 +23,5 @@ public final class PermitLimitsAutoConfiguration {
             }
         });
         return limits;
-    }
-
-    @Bean
-    FeatureRuntime coordinationPermitLimitsRuntime(
-            PermitLimits limits, CoordinationNode node, ObjectProvider<Channel> channel, LinkRuntime links) {
-        return lifecycles -> lifecycles
-                .add("PermitLimits", Phases.RECEIVERS)
-                .behind(links.gate)
-                .onFirstStart(() -> {
-                    // With the local store, the same resource is a different lock on each instance
-                    if (!node.store().equals("local")) {
-                        limits.compareWithPeers(channel.getObject());
-                    }
-                });
     }
 }

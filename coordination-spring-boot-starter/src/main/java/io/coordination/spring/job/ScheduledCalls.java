@@ -3,18 +3,15 @@ package io.coordination.spring.job;
 import io.coordination.Internal;
 import io.coordination.job.Firing;
 import io.coordination.job.JobRegistry;
+import io.coordination.runtime.internal.Futures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets the advice of a job determine whether a call comes from the scheduler. Thread-safe.
@@ -32,8 +29,6 @@ public final class ScheduledCalls {
 
     /** An executor may drop a call. A call that arrives after this timeout counts as a direct call. */
     private static final Duration ASYNC_TIMEOUT = Duration.ofMinutes(10);
-
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
 
     private final ThreadLocal<ScheduledCall> currentCall = new ThreadLocal<>();
 
@@ -93,13 +88,8 @@ public final class ScheduledCalls {
 
     private static void awaitOutcomeStored(ScheduledCall call) {
         boolean isInterrupted = Thread.interrupted();
-        try {
-            call.outcomeStored().get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException interrupted) {
-            isInterrupted = true;
-        } catch (ExecutionException | TimeoutException failure) {
-            log.debug("The outcome of {} will be stored in the background", call.method, failure);
-        }
+        // After a timeout, the outcome is stored in the background
+        Futures.await(call.outcomeStored(), STORE_TIMEOUT);
         if (isInterrupted) {
             Thread.currentThread().interrupt();
         }

@@ -1,10 +1,9 @@
 package io.coordination.spring.page;
 
+import io.coordination.runtime.internal.Digests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,13 +43,9 @@ final class PageHtml {
     }
 
     private static String inline(String html, String kind, String text) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return html.replace("{{" + kind + "-hash}}", Base64.getEncoder().encodeToString(hash))
-                    .replace("{{" + kind + "}}", text);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("The Java platform must provide SHA-256.", e);
-        }
+        byte[] hash = Digests.of("SHA-256", text.getBytes(StandardCharsets.UTF_8));
+        return html.replace("{{" + kind + "-hash}}", Base64.getEncoder().encodeToString(hash))
+                .replace("{{" + kind + "}}", text);
     }
 
     private static String read(String[] suffixes) {

@@ -1,13 +1,13 @@
 package io.coordination.jdbc.internal.connection;
 
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.runtime.internal.Futures;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -37,12 +37,12 @@ public final class RequestBatcher<T, R extends @Nullable Object> {
 
     /** Waits uninterruptibly for the result, preserving the thread's interrupt status. */
     public R send(T item) {
-        return await(submit(item));
+        return Futures.join(submit(item));
     }
 
     /** Like {@link #send}, but returns null after the given time. The request is still sent. */
     public @Nullable R trySend(T item, Duration maxWait) {
-        return await(submit(item).completeOnTimeout(null, maxWait.toNanos(), TimeUnit.NANOSECONDS));
+        return Futures.join(submit(item).completeOnTimeout(null, maxWait.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     private CompletableFuture<R> submit(T item) {
@@ -57,14 +57,6 @@ public final class RequestBatcher<T, R extends @Nullable Object> {
             startSending();
         }
         return request.result();
-    }
-
-    private R await(CompletableFuture<R> result) {
-        try {
-            return result.join();
-        } catch (CompletionException wrapper) {
-            throw wrapper.getCause() instanceof RuntimeException failure ? failure : wrapper;
-        }
     }
 
     private void startSending() {

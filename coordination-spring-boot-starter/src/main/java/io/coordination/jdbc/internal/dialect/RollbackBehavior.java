@@ -2,7 +2,6 @@ package io.coordination.jdbc.internal.dialect;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -11,7 +10,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.ConnectionCallback;
 
 /** How each database shows that it has rolled back a transaction on its own. */
@@ -171,11 +169,8 @@ public enum RollbackBehavior {
         if (sql.values().length == 0) {
             // MySQL cannot prepare the release of a savepoint
             execute(connection, sql.text());
-            return;
-        }
-        try (PreparedStatement statement = connection.prepareStatement(sql.text())) {
-            new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
-            statement.execute();
+        } else {
+            sql.executeOn(connection);
         }
     }
 }

@@ -1,11 +1,15 @@
 package io.coordination.jdbc.internal.dialect;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 
 /** A builder for the text of an SQL statement and its parameters. */
 public final class Sql {
@@ -57,5 +61,13 @@ public final class Sql {
 
     public Object[] values() {
         return values.toArray();
+    }
+
+    /** Returns whether the first result is a result set. */
+    public boolean executeOn(Connection connection) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(text())) {
+            new ArgumentPreparedStatementSetter(values()).setValues(statement);
+            return statement.execute();
+        }
     }
 }

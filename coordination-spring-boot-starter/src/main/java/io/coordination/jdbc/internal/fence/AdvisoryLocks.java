@@ -7,7 +7,6 @@ import io.coordination.jdbc.internal.transaction.AfterEnd;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.lock.Resource;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,7 +16,6 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.CannotAcquireLockException;
-import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 
 /**
  * The fallback where a transaction cannot lock a raised row. A commit holds the database's advisory lock, and checks its
@@ -70,9 +68,8 @@ final class AdvisoryLocks {
     }
 
     private static void release(Sql sql, Connection connection, Connection physical) {
-        try (PreparedStatement statement = connection.prepareStatement(sql.text())) {
-            new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
-            statement.execute();
+        try {
+            sql.executeOn(connection);
         } catch (SQLException failure) {
             try {
                 physical.abort(Runnable::run);

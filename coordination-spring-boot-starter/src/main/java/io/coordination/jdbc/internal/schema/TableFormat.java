@@ -2,11 +2,10 @@ package io.coordination.jdbc.internal.schema;
 
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.runtime.internal.Digests;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -47,14 +46,7 @@ public record TableFormat(Dialect dialect, String application, Charset charset) 
     }
 
     public static String digest(List<String> parts) {
-        MessageDigest digest;
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(
-                    "SHA-256 is not available, although every Java platform must provide it.", e);
-        }
-        return HexFormat.of().formatHex(digest.digest(encode(parts)));
+        return HexFormat.of().formatHex(Digests.of("SHA-256", encode(parts)));
     }
 
     /** Returns the hex-encoded prefix of the digest input that is common to all ids with the given first string. */

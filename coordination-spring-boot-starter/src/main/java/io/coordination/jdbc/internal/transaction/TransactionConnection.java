@@ -11,7 +11,6 @@ import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.TransactionState;
 import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +26,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -275,13 +273,7 @@ public final class TransactionConnection {
     void commitWith(LastStatements last) {
         List<Sql> statements = last.statements().get();
         if (!statements.isEmpty()) {
-            Sql joined = last.joinWithCommit().apply(statements);
-            ask(connection -> {
-                try (PreparedStatement statement = connection.prepareStatement(joined.text())) {
-                    new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
-                    return statement.execute();
-                }
-            });
+            ask(last.joinWithCommit().apply(statements)::executeOn);
         }
     }
 

@@ -93,14 +93,11 @@ public final class AnnotationValidator {
     void registerLate(AnnotatedBean bean, AnnotationValidator startup) {
         try {
             // A listener's topic must be added before the bean's other uses start the links
-            beans.getBeanProvider(LinkRuntime.class).stream()
-                    .map(links -> links.gate)
-                    .findFirst()
-                    .orElseGet(StartGate::new)
-                    .delayStartsDuring(() -> {
-                        check(bean);
-                        listeners.register();
-                    });
+            LinkRuntime links = beans.getBeanProvider(LinkRuntime.class).getIfAvailable();
+            (links == null ? new StartGate() : links.gate).delayStartsDuring(() -> {
+                check(bean);
+                listeners.register();
+            });
         } catch (RuntimeException failure) {
             problems.add(failure.toString());
         }

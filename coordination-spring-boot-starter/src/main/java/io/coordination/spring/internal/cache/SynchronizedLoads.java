@@ -6,16 +6,15 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.runtime.internal.Futures;
 import io.coordination.spring.internal.cache.CacheStorage.Slot;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache.ValueWrapper;
@@ -177,14 +176,6 @@ final class SynchronizedLoads {
 
     /** Returns false after the deadline or an interrupt. */
     private boolean await(CompletableFuture<?> future, long deadline) {
-        try {
-            future.get(deadline - time.nanos(), TimeUnit.NANOSECONDS);
-            return true;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return false;
-        } catch (ExecutionException | TimeoutException notInTime) {
-            return false;
-        }
+        return Futures.await(future, Duration.ofNanos(deadline - time.nanos()));
     }
 }

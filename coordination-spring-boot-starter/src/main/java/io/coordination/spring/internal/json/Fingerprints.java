@@ -2,9 +2,8 @@ package io.coordination.spring.internal.json;
 
 import io.coordination.journal.internal.Fingerprint;
 import io.coordination.journal.internal.Parameter;
+import io.coordination.runtime.internal.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Year;
 import java.util.ArrayList;
 import java.util.Calendar;
@@ -167,12 +166,6 @@ public final class Fingerprints {
     }
 
     private static String digest(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(
-                            MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 must be available on every Java platform.", e);
-        }
+        return HexFormat.of().formatHex(Digests.of("SHA-256", text.getBytes(StandardCharsets.UTF_8)), 0, 16);
     }
 }

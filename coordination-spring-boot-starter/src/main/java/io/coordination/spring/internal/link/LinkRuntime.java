@@ -12,6 +12,7 @@ import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.connection.ConnectionStatus;
 import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.peer.PeerLeaseStore;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
@@ -23,11 +24,13 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
@@ -59,9 +62,11 @@ public final class LinkRuntime implements FeatureRuntime {
     public final StartGate gate = new StartGate();
 
     private final ConfigurableListableBeanFactory beans;
+    private final CoordinationProperties.Peers peers;
 
     public LinkRuntime(CoordinationProperties properties, ConfigurableListableBeanFactory beans) {
         this.beans = beans;
+        this.peers = properties.peers();
         if (!properties.onDemand()
                 || !properties.peers().members().isEmpty()
                 || !properties.election().groups().isEmpty()
@@ -79,6 +84,19 @@ public final class LinkRuntime implements FeatureRuntime {
     public void register(Lifecycles lifecycles) {
         if (!gate.isOpen() && hasUsingBean()) {
             gate.open();
+        }
+        if (beans.containsBeanDefinition("coordinationDiscovery")) {
+            Links.validate(peers, beans.getBeanProvider(SslBundles.class));
+            addDiscovery(
+                    lifecycles, beans.getBeanProvider(Discovery.class)::getObject, beans.getBean(NodeIdClaim.class));
+        } else if (beans.containsBeanDefinition("coordinationPeerGroup")) {
+            // These links close with their bean, after all locks have been released
+            addLinks(lifecycles, () -> {
+                PeerLeaseStore voter =
+                        beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
+                beans.getBeanProvider(PeerChannel.class).ifAvailable(PeerChannel::start);
+                Optional.ofNullable(voter).ifPresent(PeerLeaseStore::start);
+            });
         }
     }
 
@@ -107,7 +125,7 @@ public final class LinkRuntime implements FeatureRuntime {
      * Opens the links before the application can acquire a lock, and after the beans that receive messages have been
      * created. Closes them and the port while the context is stopped, as a checkpoint requires.
      */
-    public CoordinationLifecycle addLinks(Lifecycles lifecycles, Runnable open) {
+    private CoordinationLifecycle addLinks(Lifecycles lifecycles, Runnable open) {
         ObjectProvider<PeerChannel> channel = beans.getBeanProvider(PeerChannel.class);
         lifecycles
                 .add("Port", Phases.SOCKETS)
@@ -124,7 +142,7 @@ public final class LinkRuntime implements FeatureRuntime {
     }
 
     /** Like {@link #addLinks}, for instances that register in the store. */
-    public void addDiscovery(Lifecycles lifecycles, Supplier<Discovery> discovery, NodeIdClaim claim) {
+    private void addDiscovery(Lifecycles lifecycles, Supplier<Discovery> discovery, NodeIdClaim claim) {
         addLinks(lifecycles, () -> discovery.get().channel().start())
                 .onEveryStart(() -> {
                     Lifecycles.atMost(STORE_TIMEOUT, discovery.get().register()).join();

@@ -5,9 +5,9 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.LockSets;
 import io.coordination.lock.Resource;
+import io.coordination.runtime.internal.Futures;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
@@ -39,10 +39,7 @@ public final class SubscriptionLease {
             sink.onCancel(() -> pending.cancel(false));
             CompletableFuture<Lease> unused = pending.whenComplete((lease, failure) -> {
                 if (failure != null) {
-                    sink.error(
-                            failure instanceof CompletionException wrapped && wrapped.getCause() != null
-                                    ? wrapped.getCause()
-                                    : failure);
+                    sink.error(Futures.unwrap(failure));
                 } else if (accept(lease)) {
                     sink.success(lease);
                 }

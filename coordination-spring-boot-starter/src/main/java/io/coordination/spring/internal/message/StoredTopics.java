@@ -2,6 +2,7 @@ package io.coordination.spring.internal.message;
 
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.Futures;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -11,10 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -61,7 +59,7 @@ public final class StoredTopics {
 
     /** Returns the topics at startup. They are empty if the database does not respond in time. */
     public Set<String> readAtStartup() {
-        await(refresh(), MAX_WAIT_AT_STARTUP);
+        Futures.await(refresh().done(), MAX_WAIT_AT_STARTUP);
         return topics;
     }
 
@@ -88,8 +86,8 @@ public final class StoredTopics {
         }
         Read read = refresh();
         if (read.isAwaited() && !read.done().isDone()) {
-            await(
-                    read,
+            Futures.await(
+                    read.done(),
                     Collections.min(
                             List.of(waitAtMost, MAX_WAIT_OF_PUBLISHER.minusNanos(time.nanos() - read.startedAt()))));
         }
@@ -145,15 +143,5 @@ public final class StoredTopics {
             }
         });
         return next;
-    }
-
-    private static void await(Read read, Duration timeout) {
-        try {
-            read.done().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException late) {
-            log.debug("Continuing with the durable topics that are known so far", late);
-        }
     }
 }

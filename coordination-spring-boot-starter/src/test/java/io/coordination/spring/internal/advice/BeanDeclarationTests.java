@@ -342,6 +342,65 @@ class BeanDeclarationTests {
                 .hasSize(1);
     }
 
+    public interface Texts {
+        @CausalListener(topic = "texts", name = "texts")
+        default void on(String text) {}
+    }
+
+    public static class TwoListeners extends Base implements Texts {
+        @CausalListener(topic = "numbers", name = "numbers", oncePerApplication = true)
+        public void on(Integer number) {
+            texts.add(number.toString());
+        }
+    }
+
+    @Test
+    void lateBeanGetsAllItsListenersBeforeTheLinksStart() {
+        GenericApplicationContext instance = (GenericApplicationContext) applications.start("H2", List.of());
+        instance.registerBean(TwoListeners.class);
+        List<String> received = instance.getBean(TwoListeners.class).received();
+
+        instance.getBean(CrossInstanceSynchronizer.class).publish("numbers", 7);
+
+        await().until(() -> received.equals(List.of("7")));
+    }
+
+    public interface LockedOverload {
+        @WithLock(name = "work")
+        default void receive(int number) {}
+    }
+
+    public static class OverloadedListener extends Listener implements LockedOverload {}
+
+    static class LazyOverload {
+        @Bean
+        @Lazy
+        LockedOverload work() {
+            return BeanUtils.instantiateClass(OverloadedListener.class);
+        }
+    }
+
+    @Test
+    void overloadThatOnlyTheRealClassHasIsRegistered() {
+        ApplicationContext instance = applications.start("H2", List.of(LazyOverload.class));
+        Work work = instance.getBean("work", Work.class);
+
+        instance.getBean(CrossInstanceSynchronizer.class).publish("work", "sent");
+
+        await().until(() -> work.received().equals(List.of("sent")));
+    }
+
+    @Test
+    void eachLateJobIsReported(CapturedOutput output) {
+        GenericApplicationContext instance = (GenericApplicationContext) start(Locked.class, Declaration.SCANNED);
+        for (String name : List.of("first", "second")) {
+            instance.registerBean(name, Job.class);
+            instance.getBean(name);
+
+            assertThat(output).containsPattern(name + "\" do not work.*its job was unknown");
+        }
+    }
+
     @Test
     void lateBeansJoinFeaturesThatRunAlready(CapturedOutput output) {
         GenericApplicationContext instance =
