@@ -154,18 +154,20 @@ public final class RollbackObserver {
         public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] arguments)
                 throws Throwable {
             Object first = arguments == null ? null : arguments[0];
-            if (method.getName().equals("equals")) {
+            if (method.getDeclaringClass() == Object.class && first != null) {
                 return first == proxy || target.equals(first);
             }
             if (method.getDeclaringClass() == ConnectionProxy.class) {
                 return expose();
             }
-            if (mayHideRollback(target, method.getName(), first)) {
+            if (method.getDeclaringClass() != ResultSet.class && mayHideRollback(target, method.getName(), first)) {
                 listener.beforeUnobservedUse();
             }
             try {
                 Object result = method.invoke(target, arguments);
-                return result == null ? null : observeResult(proxy, method.getReturnType(), result);
+                return result == null || !method.getReturnType().isInterface()
+                        ? result
+                        : observeResult(proxy, method.getReturnType(), result);
             } catch (InvocationTargetException failure) {
                 if (failure.getCause() instanceof SQLException error && hasRolledBack(error)) {
                     listener.onRollback();
@@ -181,7 +183,7 @@ public final class RollbackObserver {
             if (type == Statement.class && creator instanceof Statement) {
                 return creator;
             }
-            return type.isInterface() && PROXIED_TYPES.contains(type) ? wrap(type, result, proxy) : result;
+            return PROXIED_TYPES.contains(type) ? wrap(type, result, proxy) : result;
         }
     }
 }
