@@ -75,10 +75,11 @@ public final class RollbackObserver {
 
     private static boolean passesConnectionOn(StackWalker.StackFrame frame) {
         Class<?> type = frame.getDeclaringClass();
-        return type.getNestHost() == RollbackObserver.class
-                || Proxy.isProxyClass(type)
+        return type == DataSourceUtils.class
+                || type == RollbackObserver.class
+                || type == Handler.class
                 || ConnectionHolder.class.isAssignableFrom(type)
-                || (type == DataSourceUtils.class && frame.getMethodName().matches("getConnection|doGetConnection"));
+                || Proxy.isProxyClass(type);
     }
 
     private Connection expose() throws SQLException {

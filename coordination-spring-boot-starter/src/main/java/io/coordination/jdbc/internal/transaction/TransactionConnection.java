@@ -380,13 +380,23 @@ public final class TransactionConnection {
             }
             RollbackObserver observer = new RollbackObserver(original.getConnection(), listener);
             ConnectionHolder observed = new ConnectionHolder(original.getConnection(), true) {
+                /** Whether {@code DataSourceUtils} is about to hand out the connection, rather than to release it. */
+                private boolean isRequested;
+
+                @Override
+                public void requested() {
+                    super.requested();
+                    isRequested = true;
+                }
+
                 @Override
                 public Connection getConnection() {
                     try {
-                        return observer.forCaller();
+                        return isRequested ? observer.forCaller() : observer.proxy();
                     } catch (SQLException failure) {
-                        throw new CannotGetJdbcConnectionException(
-                                "Could not prepare the connection of the transaction", failure);
+                        throw new CannotGetJdbcConnectionException("Could not set a savepoint", failure);
+                    } finally {
+                        isRequested = false;
                     }
                 }
             };
