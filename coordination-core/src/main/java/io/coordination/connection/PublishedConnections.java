@@ -39,7 +39,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     private static final PublishOptions NON_BLOCKING_OPTIONS =
             PublishOptions.defaults().withWaitAtMost(Duration.ZERO).withConfirmWithin(Duration.ZERO);
-    private static final long SHUTDOWN_TIMEOUT_MILLIS = 1_000;
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(1_000);
 
     private final ProcessId self;
     private final CrossInstanceSynchronizer synchronizer;
@@ -233,7 +233,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
                 .map(stateManager -> stateManager.transitionToAsync(ConnectionState.CLOSED))
                 .toArray(CompletableFuture<?>[]::new);
         // After a timeout, the other instances mark the connections as suspected
-        Futures.await(CompletableFuture.allOf(closeFutures), Duration.ofMillis(SHUTDOWN_TIMEOUT_MILLIS));
+        Futures.await(CompletableFuture.allOf(closeFutures), SHUTDOWN_TIMEOUT);
         stepper.close();
     }
 }

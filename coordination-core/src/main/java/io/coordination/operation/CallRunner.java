@@ -4,9 +4,9 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.internal.Futures;
 import io.coordination.time.Scheduler;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -199,8 +199,7 @@ final class CallRunner {
 
         private @Nullable Step onStageCompleted(int attempt, Result stageResult) {
             Throwable wrapper = stageResult.failure();
-            Throwable cause = wrapper instanceof CompletionException ? wrapper.getCause() : null;
-            Throwable failure = cause == null ? wrapper : cause;
+            Throwable failure = wrapper == null ? null : Futures.unwrap(wrapper);
             LeaseLostException loss = call.lease == null ? null : call.lease.lossException();
             if (failure != null && loss != null && failure != loss) {
                 failure.addSuppressed(loss);

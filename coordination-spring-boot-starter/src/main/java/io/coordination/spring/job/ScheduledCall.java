@@ -10,10 +10,10 @@ import io.coordination.job.JobTick;
 import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException.Reason;
+import io.coordination.runtime.internal.Futures;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -190,8 +190,7 @@ public final class ScheduledCall {
     }
 
     private JobCallResult toResult(@Nullable Throwable thrown) {
-        Throwable failure =
-                thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        Throwable failure = thrown == null ? null : Futures.unwrap(thrown);
         boolean hasLostLease = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSE_DEPTH)
                 .anyMatch(cause -> cause instanceof LeaseLostException lost

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
@@ -239,15 +240,11 @@ public final class AnnotatedMethods implements JobFinder {
                         .filter(Objects::nonNull)
                         .count()
                 > 1;
-        lockAttributes
-                .problems()
-                .forEach(problem -> problems.add(hasMultipleAnnotations ? "@WithLock: " + problem : problem));
-        operationAttributes
-                .problems()
-                .forEach(problem -> problems.add(hasMultipleAnnotations ? "@AtomicOperation: " + problem : problem));
-        leaderAttributes
-                .problems()
-                .forEach(problem -> problems.add(hasMultipleAnnotations ? "@LeaderOnly: " + problem : problem));
+        BiConsumer<String, AnnotationAttributes> report = (prefix, source) ->
+                source.problems().forEach(problem -> problems.add(hasMultipleAnnotations ? prefix + problem : problem));
+        report.accept("@WithLock: ", lockAttributes);
+        report.accept("@AtomicOperation: ", operationAttributes);
+        report.accept("@LeaderOnly: ", leaderAttributes);
         OperationGraph.Declaration declaration = operation == null ? null : operation.declaration();
         return problems.size() == initialProblemCount
                 ? new AnnotatedMethod(lock, operation, leader, job, declaration)
