@@ -39,7 +39,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     private static final PublishOptions NON_BLOCKING_OPTIONS =
             PublishOptions.defaults().withWaitAtMost(Duration.ZERO).withConfirmWithin(Duration.ZERO);
-    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(1_000);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
 
     private final ProcessId self;
     private final CrossInstanceSynchronizer synchronizer;

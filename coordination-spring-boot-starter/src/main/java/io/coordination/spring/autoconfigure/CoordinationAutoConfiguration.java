@@ -219,9 +219,8 @@ public final class CoordinationAutoConfiguration {
     }
 
     @Bean
-    LockRuntime coordinationLockRuntime(
-            DistributedLockManager locks, CoordinationNode node, LinkRuntime links, ListableBeanFactory beans) {
-        return new LockRuntime(locks, !node.store().equals("local"), links.gate, beans);
+    LockRuntime coordinationLockRuntime(DistributedLockManager locks, LinkRuntime links, ListableBeanFactory beans) {
+        return new LockRuntime(locks, links.gate, beans);
     }
 
     @Bean

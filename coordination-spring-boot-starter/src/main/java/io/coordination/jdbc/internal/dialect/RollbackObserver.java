@@ -155,7 +155,7 @@ public final class RollbackObserver {
         public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] arguments)
                 throws Throwable {
             Object first = arguments == null ? null : arguments[0];
-            if (method.getDeclaringClass() == Object.class && first != null) {
+            if (method.getName().equals("equals")) {
                 return first == proxy || target.equals(first);
             }
             if (method.getDeclaringClass() == ConnectionProxy.class) {

@@ -9,6 +9,7 @@ import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.LongWaits;
 import io.coordination.runtime.RunningBody;
+import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.internal.annotation.ProxyMethod;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
@@ -22,12 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.springframework.beans.factory.ListableBeanFactory;
 
-/**
- * Checks the locks against those of linked instances, and lets the work under locks end before the application closes.
- *
- * @param isShared false with the local store, where the same resource is a different lock on each instance
- */
-public record LockRuntime(DistributedLockManager locks, boolean isShared, StartGate links, ListableBeanFactory beans)
+/** Checks the locks against those of linked instances, and lets their work end before the application closes. */
+public record LockRuntime(DistributedLockManager locks, StartGate links, ListableBeanFactory beans)
         implements FeatureRuntime {
 
     @Override
@@ -44,7 +41,7 @@ public record LockRuntime(DistributedLockManager locks, boolean isShared, StartG
         }
         lifecycles.add("LockChecks", Phases.RECEIVERS).behind(links).onFirstStart(() -> {
             beans.getBeanProvider(DeadlockDetector.class).getIfAvailable();
-            if (isShared && beans.containsBeanDefinition("coordinationPermitLimits")) {
+            if (beans.containsBeanDefinition("coordinationPermitLimits") && isShared()) {
                 beans.getBean(PermitLimits.class).compareWithPeers(beans.getBean(Channel.class));
             }
         });
@@ -52,11 +49,13 @@ public record LockRuntime(DistributedLockManager locks, boolean isShared, StartG
 
     public Optional<LongWaits> findLongWaits() {
         // An application aspect may have wrapped the manager in a proxy
-        return isShared
-                        && ProxyMethod.getUltimateTarget(beans.getBean("coordinationLockManager"))
-                                instanceof DistributedLockManager own
-                ? LockManagerBuilder.findLongWaits(own)
-                : Optional.empty();
+        Object own = Objects.requireNonNull(ProxyMethod.getUltimateTarget(beans.getBean("coordinationLockManager")));
+        return isShared() ? LockManagerBuilder.findLongWaits((DistributedLockManager) own) : Optional.empty();
+    }
+
+    /** With the local store, the same resource is a different lock on each instance. */
+    private boolean isShared() {
+        return !beans.getBean(CoordinationNode.class).store().equals("local");
     }
 
     /**

@@ -77,8 +77,13 @@ class TimerSetupTests {
                 .noneMatch(sql -> sql.contains("_timer")));
         assertThat(meters.find("coordination.timers.pending").gauge()).isNull();
 
-        try (var seller = applications.start("H2", List.of(Seller.class))) {
+        try (var seller = applications.start("H2", List.of(Seller.class, SimpleMeterRegistry.class))) {
             seller.getBean(Timers.class).publishAfter("expiry", "1", "A1", Duration.ofHours(1));
+            assertThat(seller.getBean(MeterRegistry.class)
+                            .get("coordination.timers.lateness")
+                            .timer()
+                            .count())
+                    .isZero();
             seller.getBean(Timers.class).publishAfter("expiry", "2", "A2", Duration.ofHours(1));
         }
         jdbc.update("update coordination_outbox_timer set due_at = due_at - 3660000000 where timer_id = '1'");
