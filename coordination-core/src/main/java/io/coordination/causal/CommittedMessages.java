@@ -101,13 +101,13 @@ final class CommittedMessages {
         }
     }
 
-    /** Returns false if messages are still waiting when the timeout expires. */
+    /** Returns false if messages are still waiting after the timeout or an interrupt. */
     boolean awaitAllSent(Duration timeout) {
         CompletableFuture<@Nullable Void> finish;
         synchronized (waiting) {
             finish = allSent;
         }
-        return Futures.await(finish, timeout) || Thread.currentThread().isInterrupted();
+        return Futures.await(finish, timeout);
     }
 
     private void publishAll() {

@@ -8,10 +8,10 @@ import io.coordination.channel.Member;
 import io.coordination.election.internal.LeaderCalls;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
+import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.Stepper;
-import io.coordination.runtime.internal.Futures;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import java.time.Duration;
@@ -25,7 +25,10 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -265,8 +268,13 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
                 .map(group -> group.settings().stopWithin())
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
-        if (!Futures.await(shutDown().toCompletableFuture(), stopWithin.plus(CLOSE_GRACE_PERIOD))
-                && !Thread.currentThread().isInterrupted()) {
+        try {
+            shutDown()
+                    .toCompletableFuture()
+                    .get(stopWithin.plus(CLOSE_GRACE_PERIOD).toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+        } catch (ExecutionException | TimeoutException failure) {
             // Unfinished work has already been reported, and its leases will expire
             stepper.close();
         }

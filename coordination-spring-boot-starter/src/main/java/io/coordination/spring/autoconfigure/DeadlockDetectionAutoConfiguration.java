@@ -2,7 +2,6 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
 import io.coordination.deadlock.DeadlockDetector;
-import io.coordination.lock.LongWaits;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.lock.LockRuntime;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +23,9 @@ public final class DeadlockDetectionAutoConfiguration {
     @Bean
     @Nullable
     DeadlockDetector coordinationDeadlockDetector(LockRuntime locks, Channel channel, LocalInstance instance) {
-        LongWaits waits = locks.findLongWaits().orElse(null);
-        return waits == null
-                ? null
-                : DeadlockDetector.start(instance.id(), waits, channel, instance.time(), instance.scheduler());
+        return locks.findLongWaits()
+                .map(waits ->
+                        DeadlockDetector.start(instance.id(), waits, channel, instance.time(), instance.scheduler()))
+                .orElse(null);
     }
 }

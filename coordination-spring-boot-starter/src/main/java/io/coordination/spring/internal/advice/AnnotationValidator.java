@@ -51,7 +51,7 @@ public final class AnnotationValidator {
     private final Set<Class<?>> inspectedTypes = new HashSet<>();
     private final Set<String> lockNames = new TreeSet<>();
     private final List<String> problems = new ArrayList<>();
-    private volatile boolean hasJobs;
+    private boolean hasJobs;
 
     public AnnotationValidator(
             ConfigurableListableBeanFactory beans,
@@ -149,9 +149,7 @@ public final class AnnotationValidator {
                     methodProblems.add(violation);
                 }
                 AnnotatedMethod annotated = annotatedMethods.read(method, type, methodProblems);
-                if (annotated.job() != null) {
-                    hasJobs = true;
-                }
+                hasJobs |= annotated.job() != null;
                 for (DeclaredLock lock : annotated.declaredLocks()) {
                     lockNames.add(lock.name());
                     permitValidator.check(lock.name(), lock.options().permits(), location, methodProblems);
