@@ -4,6 +4,7 @@ import io.coordination.jdbc.DedicatedConnections;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -112,6 +114,11 @@ public final class Database {
     /** Runs statements that need no shared transaction, in as few round trips as possible. */
     public <T> T pipeline(Purpose purpose, Commit commit, Function<Statements, T> body) {
         return call(purpose, session -> Statements.runWithoutTransaction(session, commit, body));
+    }
+
+    /** Uses a pipeline for its settings, without which PostgreSQL may read the whole table. */
+    public <T> List<T> query(Purpose purpose, Function<Dialect, Sql> sql, RowMapper<T> mapper) {
+        return pipeline(purpose, Commit.MAY_BE_LOST, batch -> batch.query(sql.apply(batch.dialect), mapper));
     }
 
     /** Like {@link #pipeline}, in a transaction that the given statements begin. */

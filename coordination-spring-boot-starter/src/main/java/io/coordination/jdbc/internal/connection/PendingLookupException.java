@@ -7,9 +7,9 @@ public final class PendingLookupException extends TransientDataAccessResourceExc
 
     private static final long serialVersionUID = 1L;
 
-    private final transient CachedRead<?> lookup;
+    private final transient Runnable lookup;
 
-    public PendingLookupException(String table, CachedRead<?> lookup) {
+    public PendingLookupException(String table, Runnable lookup) {
         super("The connection pool may have been replaced, and has had no free connection yet with which to find the"
                 + " table " + table + ". Try again.");
         this.lookup = lookup;
@@ -17,6 +17,6 @@ public final class PendingLookupException extends TransientDataAccessResourceExc
 
     /** Waits for the lookup, after the caller has returned its connection. */
     void awaitLookup() {
-        lookup.refresh();
+        lookup.run();
     }
 }

@@ -174,7 +174,7 @@ public final class FenceDatabase implements AutoCloseable {
     /** Reads the setup if it is unknown. Waits only briefly, because callers may hold all connections of the pool. */
     void lookUp() {
         if (!isKnown() && setup.tryGetCurrent() == null) {
-            throw new PendingLookupException(table.name(), setup);
+            throw new PendingLookupException(table.name(), setup::refresh);
         }
     }
 
@@ -260,7 +260,7 @@ public final class FenceDatabase implements AutoCloseable {
                 && !former.login().equals(caller.login())
                 && setup.tryRefresh() == null
                 && !isRouted()) {
-            throw new PendingLookupException(table.name(), setup);
+            throw new PendingLookupException(table.name(), setup::refresh);
         }
         lookUp(caller);
         Setup known = setup.getIfKnown();

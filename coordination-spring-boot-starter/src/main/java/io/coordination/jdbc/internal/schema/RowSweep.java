@@ -8,7 +8,6 @@ import io.coordination.jdbc.internal.dialect.Sql;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import org.springframework.jdbc.core.RowMapper;
 
 /**
  * Deletes unused rows from a table that has only an index on its ids. It walks through the ids in pages, so each row is read once, and no statement takes longer as the table grows.
@@ -57,8 +56,8 @@ public record RowSweep(Database database, String table, Function<Dialect, Sql> i
     }
 
     private static Page readPage(Database database, String table, String after) {
-        return query(
-                        database,
+        return database.query(
+                        Purpose.OTHER,
                         dialect -> new Sql(
                                 "select count(*), max(id) from (select id from " + table + " where id > ? order by id"
                                         + dialect.limit(PAGE_SIZE) + ") page",
@@ -68,8 +67,8 @@ public record RowSweep(Database database, String table, Function<Dialect, Sql> i
     }
 
     private List<String> findUnused(String after, String lastId) {
-        return query(
-                database,
+        return database.query(
+                Purpose.OTHER,
                 dialect -> new Sql(
                                 "select id from " + dialect.tableReferenceById(table)
                                         + " where id > ? and id <= ? and ",
@@ -77,14 +76,6 @@ public record RowSweep(Database database, String table, Function<Dialect, Sql> i
                                 lastId)
                         .add(isUnused.apply(dialect)),
                 (row, index) -> row.getString(1));
-    }
-
-    /** Uses a pipeline for its settings, without which PostgreSQL may read the whole table for each page. */
-    private static <T> List<T> query(Database database, Function<Dialect, Sql> sql, RowMapper<T> mapper) {
-        return database.pipeline(
-                Purpose.OTHER,
-                Commit.MAY_BE_LOST,
-                statements -> statements.query(sql.apply(statements.dialect), mapper));
     }
 
     private int delete(List<String> ids) {

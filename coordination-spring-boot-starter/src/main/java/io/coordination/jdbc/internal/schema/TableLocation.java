@@ -123,7 +123,7 @@ public final class TableLocation {
     private Place requireFormerDestination(Session caller) {
         Place former = place.get();
         if (!former.destination().equals(caller.destination())) {
-            throw new PendingLookupException(table, place);
+            throw new PendingLookupException(table, place::refresh);
         }
         return former;
     }
@@ -153,7 +153,7 @@ public final class TableLocation {
         if (cached.urlHash() != caller.urlHash()) {
             Place present = place.tryRefresh();
             if (present == null) {
-                throw new PendingLookupException(table, place);
+                throw new PendingLookupException(table, place::refresh);
             }
             return present;
         }

@@ -40,7 +40,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
-import org.springframework.jdbc.core.RowMapper;
 import org.springframework.transaction.support.TransactionSynchronization;
 
 /** Stores timers in a table with an index on their due times. */
@@ -162,7 +161,8 @@ public final class JdbcTimerStore implements TimerStore {
 
     @Override
     public DueTimes readDueTimes(long from) {
-        return query(
+        return database.query(
+                        Purpose.READ,
                         dialect -> new Sql("select " + dialect.now() + ", ")
                                 .add(firstDueTimeSql(dialect, new Sql(">= ?", from)))
                                 .add(", ")
@@ -190,7 +190,8 @@ public final class JdbcTimerStore implements TimerStore {
 
     @Override
     public List<StoredTimer> list(int maximum) {
-        return query(
+        return database.query(
+                Purpose.READ,
                 dialect -> selectSql(dialect, byDueTime(dialect))
                         .add("scope_id = ? order by scope_id, due_at, stamp" + dialect.limit(maximum), tables.scope),
                 JdbcTimerStore::mapTimer);
@@ -201,7 +202,8 @@ public final class JdbcTimerStore implements TimerStore {
         long dueAt = TimeUnit.SECONDS.toMicros(last.dueAt().getEpochSecond())
                 + last.dueAt().getLong(ChronoField.MICRO_OF_SECOND);
         String stamp = last.handle().substring(last.handle().length() / 2);
-        return query(
+        return database.query(
+                Purpose.READ,
                 dialect -> selectSql(dialect, byDueTime(dialect))
                         .add(
                                 "scope_id = ? and due_at >= ? and (due_at > ? or stamp > ?)",
@@ -269,12 +271,5 @@ public final class JdbcTimerStore implements TimerStore {
                 "update " + tables.timer + " set due_at = greatest(due_at - ?, 0) where scope_id = ?",
                 Sql.toMicros(duration),
                 tables.scope)));
-    }
-
-    private <T> List<T> query(Function<Dialect, Sql> sql, RowMapper<T> mapper) {
-        return database.pipeline(
-                Purpose.READ,
-                Commit.MAY_BE_LOST,
-                statements -> statements.query(sql.apply(statements.dialect), mapper));
     }
 }
