@@ -1,8 +1,5 @@
 package io.coordination.causal;
 
-import io.coordination.causal.Inbox.Handling;
-import io.coordination.causal.MessageObserver.MemberLeft;
-import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.ProcessId;
 import io.coordination.channel.SimulatedLinks;
 import io.coordination.test.VirtualTime;

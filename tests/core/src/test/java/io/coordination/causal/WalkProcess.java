@@ -1,9 +1,5 @@
 package io.coordination.causal;
 
-import io.coordination.causal.MessageObserver.DropReason;
-import io.coordination.causal.MessageObserver.MemberLeft;
-import io.coordination.causal.MessageObserver.MessagesSkipped;
-import org.springframework.scheduling.annotation.Scheduled;
 import io.coordination.ProcessId;
 import io.coordination.channel.SimulatedLinks;
 import io.coordination.time.Scheduler;

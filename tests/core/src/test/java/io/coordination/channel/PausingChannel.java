@@ -1,6 +1,5 @@
 package io.coordination.channel;
 
-import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

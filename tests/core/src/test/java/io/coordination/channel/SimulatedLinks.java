@@ -1,6 +1,5 @@
 package io.coordination.channel;
 
-import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
 import io.coordination.ProcessId;
 import io.coordination.test.VirtualTime;
 import io.coordination.time.Scheduler;

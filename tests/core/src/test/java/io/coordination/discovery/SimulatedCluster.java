@@ -1,6 +1,5 @@
 package io.coordination.discovery;
 
-import io.coordination.discovery.Mailbox.Packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;

@@ -1,6 +1,5 @@
 package io.coordination.durable;
 
-import io.coordination.durable.Cursors.Waiting;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.InMemoryTables.CursorId;
 import io.coordination.durable.InMemoryTables.ListenerRows;

@@ -1,6 +1,5 @@
 package io.coordination.durable;
 
-import io.coordination.durable.DeadLetterStore.Filter;
 import io.coordination.durable.LogEntry.Redelivery;
 import io.coordination.work.internal.Headers;
 import java.util.Comparator;

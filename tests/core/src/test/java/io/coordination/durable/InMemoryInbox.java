@@ -1,6 +1,5 @@
 package io.coordination.durable;
 
-import io.coordination.causal.Inbox.Handling;
 import io.coordination.ProcessId;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.MessageId;

@@ -1,7 +1,5 @@
 package io.coordination.durable;
 
-import io.coordination.durable.KeyTransaction.Snapshot;
-import io.coordination.durable.KeyTransaction.StoredKeys;
 import io.coordination.durable.InMemoryTables.CursorId;
 import io.coordination.durable.InMemoryTables.ListenerRows;
 import io.coordination.durable.InMemoryTables.LogRow;

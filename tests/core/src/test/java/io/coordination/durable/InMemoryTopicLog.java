@@ -1,6 +1,5 @@
 package io.coordination.durable;
 
-import io.coordination.durable.TopicLog.AddedMessage;
 import io.coordination.ProcessId;
 import io.coordination.causal.Envelope;
 import io.coordination.causal.MessageId;

@@ -1,6 +1,5 @@
 package io.coordination.election;
 
-import org.springframework.scheduling.annotation.Scheduled;
 import io.coordination.test.VirtualTime;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;

@@ -1,7 +1,5 @@
 package io.coordination.evening;
 
-import io.coordination.causal.MessageObserver.MemberLeft;
-import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.ProcessId;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessageObserver;

@@ -1,6 +1,5 @@
 package io.coordination.job;
 
-import io.coordination.journal.Attempt;
 import static io.coordination.job.TickInvariants.TOLERANCE_MILLIS;
 
 import io.coordination.job.JobRun.Outcome;

@@ -1,6 +1,5 @@
 package io.coordination.job;
 
-import io.coordination.journal.Attempt;
 import io.coordination.job.JobCallResult.NotRun;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.coordination.job;
 
-import org.springframework.scheduling.annotation.Scheduled;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;

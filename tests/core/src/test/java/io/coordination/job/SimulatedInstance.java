@@ -1,8 +1,5 @@
 package io.coordination.job;
 
-import io.coordination.journal.Attempt;
-import io.coordination.job.JobStore.Change;
-import io.coordination.job.JobStore.Rows;
 import io.coordination.job.FaultTriggers.Point;
 import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.job.JobRun.Outcome;

@@ -1,6 +1,5 @@
 package io.coordination.job;
 
-import io.coordination.journal.Attempt;
 import io.coordination.job.JobRun.Outcome;
 import io.coordination.job.JobStore.Change;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.coordination.journal;
 
-import io.coordination.spring.internal.fence.LockedProgram.Transaction;
 import io.coordination.lock.Resource;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.coordination.journal;
 
-import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

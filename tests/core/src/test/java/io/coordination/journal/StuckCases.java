@@ -1,6 +1,5 @@
 package io.coordination.journal;
 
-import io.coordination.redis.Script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

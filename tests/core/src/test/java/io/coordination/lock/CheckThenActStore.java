@@ -1,6 +1,5 @@
 package io.coordination.lock;
 
-import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,5 @@
 package io.coordination.lock;
 
-import io.coordination.causal.MessageRefusedException.Reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;

@@ -1,6 +1,5 @@
 package io.coordination.lock;
 
-import io.coordination.causal.CrossInstanceSynchronizer.Subscription;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;

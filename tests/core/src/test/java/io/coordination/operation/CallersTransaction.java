@@ -1,7 +1,5 @@
 package io.coordination.operation;
 
-import io.coordination.operation.OperationSurroundings.Scope;
-import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.Transactions;
 import java.util.ArrayDeque;
 import java.util.Deque;

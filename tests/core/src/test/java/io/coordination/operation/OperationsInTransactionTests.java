@@ -1,6 +1,5 @@
 package io.coordination.operation;
 
-import io.coordination.jdbc.internal.connection.CallersTransaction;
 import static io.coordination.operation.OperationsUnderTest.SECOND;
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;

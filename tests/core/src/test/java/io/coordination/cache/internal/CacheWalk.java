@@ -1,6 +1,5 @@
 package io.coordination.cache.internal;
 
-import io.coordination.test.simulation.SimulatedProcess;
 import io.coordination.cache.internal.UnitOfWork.Outcome;
 import io.coordination.test.VirtualTime;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.coordination.cache.internal;
 
-import org.springframework.scheduling.annotation.Scheduled;
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
