@@ -147,8 +147,10 @@ public final class CoordinationAutoConfiguration {
     }
 
     @Bean
-    SmartInitializingSingleton coordinationConfigurationAdvice(Environment environment) {
-        return new ConfigurationAdvice(environment);
+    SmartInitializingSingleton coordinationConfigurationAdvice(
+            Environment environment, CoordinationProperties properties) {
+        return new ConfigurationAdvice(
+                environment, properties.operations().shutdown().timeout());
     }
 
     @Bean

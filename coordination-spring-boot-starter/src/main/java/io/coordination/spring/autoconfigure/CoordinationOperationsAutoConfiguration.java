@@ -20,15 +20,11 @@ import io.coordination.time.TimeSource;
 import io.coordination.work.internal.WorkContext;
 import io.micrometer.context.ContextSnapshotFactory;
 import io.micrometer.observation.ObservationRegistry;
-import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -40,13 +36,6 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 public final class CoordinationOperationsAutoConfiguration {
 
-    private static final String PHASE_TIMEOUT_PROPERTY = "spring.lifecycle.timeout-per-shutdown-phase";
-
-    /** Spring Boot's default timeout per shutdown phase. */
-    private static final Duration DEFAULT_PHASE_TIMEOUT = Duration.ofSeconds(30);
-
-    private static final Logger log = LoggerFactory.getLogger(CoordinationOperationsAutoConfiguration.class);
-
     @Bean
     @ConditionalOnMissingBean
     AtomicOperationExecutor coordinationOperationExecutor(
@@ -57,7 +46,6 @@ public final class CoordinationOperationsAutoConfiguration {
             ObjectProvider<OperationSurroundings> surroundings,
             WorkContext workContext,
             Environment environment) {
-        warnIfPhaseTimeoutTooShort(properties.operations().shutdown().timeout(), environment);
         OperationExecutorBuilder builder = properties
                 .operations()
                 .builder()
@@ -70,22 +58,6 @@ public final class CoordinationOperationsAutoConfiguration {
         locks.ifUnique(builder::locks);
         observers.orderedStream().forEach(builder::observer);
         return builder.build();
-    }
-
-    private static void warnIfPhaseTimeoutTooShort(Duration timeout, Environment environment) {
-        Duration phaseTimeout = Binder.get(environment)
-                .bind(PHASE_TIMEOUT_PROPERTY, Duration.class)
-                .orElse(DEFAULT_PHASE_TIMEOUT);
-        if (timeout.compareTo(phaseTimeout) > 0) {
-            log.warn(
-                    "Operations may keep running for {} during shutdown, but Spring waits only {} and"
-                            + " then stops the beans they depend on. Set {} to more than"
-                            + " coordination.operations.shutdown.timeout, leaving time to roll back canceled"
-                            + " operations.",
-                    timeout,
-                    phaseTimeout,
-                    PHASE_TIMEOUT_PROPERTY);
-        }
     }
 
     @Bean
