@@ -35,6 +35,12 @@
             <artifactId>jspecify</artifactId>
         </dependency>
         <dependency>
+            <!-- Lets Jackson 2 and 3 write and read a vector clock, if the application has them -->
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-annotations</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
             <scope>test</scope>

@@ -145,6 +145,12 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <!-- To pass refusals to the exception handlers of WebFlux -->
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-webflux</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>jakarta.servlet</groupId>
             <artifactId>jakarta.servlet-api</artifactId>
             <optional>true</optional>

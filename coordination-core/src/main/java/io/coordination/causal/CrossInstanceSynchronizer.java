@@ -55,6 +55,14 @@ public interface CrossInstanceSynchronizer extends AutoCloseable {
      */
     Subscription subscribe(Subscriber<?> subscriber);
 
+    /**
+     * {@return the configured options for subscribers of a topic} They apply to a subscriber without options. Start from
+     * them to change one option.
+     */
+    default SubscriberOptions optionsFor(String topic) {
+        return SubscriberOptions.defaults();
+    }
+
     /** Starts joining the other instances. Idempotent. */
     void start();
 

@@ -1,10 +1,11 @@
 package io.coordination.causal;
 
 import io.coordination.CoordinationException;
+import io.coordination.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a message is not published. */
-public final class MessageRefusedException extends CoordinationException {
+public class MessageRefusedException extends CoordinationException {
 
     public enum Reason {
         /** Other instances are behind and did not catch up in time. */
@@ -28,6 +29,12 @@ public final class MessageRefusedException extends CoordinationException {
     MessageRefusedException(Reason reason, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
+    }
+
+    /** @hidden */
+    @Internal
+    protected MessageRefusedException(MessageRefusedException original, String message, @Nullable Throwable cause) {
+        this(original.reason, message, cause);
     }
 
     public Reason reason() {

@@ -41,6 +41,10 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
                                 all.isEmpty() && options.headers().isEmpty() ? options : options.withHeaders(all)));
     }
 
+    void check(String topic, Object payload) {
+        describe(topic, payload, write(topic, payload, MessageSettings.LARGEST_PAYLOAD));
+    }
+
     private Map<String, String> describe(String topic, Object payload, Body written) {
         if (payload instanceof String || payload instanceof byte[]) {
             return Map.of();

@@ -50,7 +50,7 @@ public record SubscriberOptions(
 
     /**
      * {@return the defaults: sequential handling, 5 attempts of at most 30 s each, delays from 100 ms to 10 s, and no
-     * inbox}
+     * inbox} No property changes them. To change one of the configured options, start from {@link CrossInstanceSynchronizer#optionsFor}.
      */
     public static SubscriberOptions defaults() {
         return DEFAULTS;

@@ -227,6 +227,16 @@ public final class SynchronizerBuilder {
                 : new TransactionalSynchronizer(synchronizer, this);
     }
 
+    /**
+     * Throws a {@link MessageRefusedException} if the payload could not be published.
+     *
+     * @hidden
+     */
+    @Internal
+    public void requirePublishable(String topic, Object payload) {
+        new PayloadSerializer(codec, new RefusalFactory(allObservers()), messaging).check(topic, payload);
+    }
+
     Observers<MessageObserver> allObservers() {
         List<MessageObserver> all = new ArrayList<>(observers);
         all.add(0, new LoggingMessageObserver());

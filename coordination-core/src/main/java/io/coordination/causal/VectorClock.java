@@ -1,5 +1,7 @@
 package io.coordination.causal;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -9,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The number of events of each member that a process knows about. A member without an entry counts as 0.
+ * The number of events of each member that a process knows about. A member without an entry counts as 0. In JSON, a clock is an object such as <code>{"a":3,"b":1}</code>.
  *
  * <p>Immutable. Clocks derived from one another share their array of member names, so they can be compared and merged
  * without comparing the names.
@@ -57,6 +59,7 @@ public final class VectorClock {
      *
      * @throws IllegalArgumentException if a count is negative or a name is invalid
      */
+    @JsonCreator
     public static VectorClock of(Map<String, Long> entries) {
         SortedMap<String, Long> sorted = new TreeMap<>(entries);
         String[] names = new String[sorted.size()];
@@ -217,6 +220,7 @@ public final class VectorClock {
     }
 
     /** {@return the counts greater than 0, sorted by member name} */
+    @JsonValue
     public SortedMap<String, Long> entries() {
         SortedMap<String, Long> entries = new TreeMap<>();
         for (int i = 0; i < names.length; i++) {

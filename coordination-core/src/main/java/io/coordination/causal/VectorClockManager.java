@@ -102,6 +102,18 @@ public final class VectorClockManager<M> {
         });
     }
 
+    /** {@return this member's next message, to be sent to all other members} */
+    public StampedMessage<M> createMessage(M payload) {
+        // The other members would wait forever for a stamp that is not used
+        Objects.requireNonNull(payload, "payload");
+        return new StampedMessage<>(self, stamp(), payload);
+    }
+
+    /** Like {@link #receive}, for a message from another member's {@link #createMessage}. */
+    public Reception<M> processMessage(StampedMessage<? extends M> message) {
+        return receive(message.sender(), message.clock(), message.payload());
+    }
+
     /** {@return the stamp for this member's next message, to be sent with it to all other members} */
     public VectorClock stamp() {
         return withLock(() -> clock = clock.next(self));

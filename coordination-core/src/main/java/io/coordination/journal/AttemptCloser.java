@@ -76,6 +76,7 @@ final class AttemptCloser {
     }
 
     private void closeNow(RunningAttempt attempt, @Nullable End success) {
+        attempt.recordSkippedRollbacks();
         if (success != null) {
             attempt.commitSuccess(success);
             if (!attempt.queryState(Attempt::isDecided)) {

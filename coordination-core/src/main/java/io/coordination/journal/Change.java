@@ -18,7 +18,7 @@ public record Change(Intent step, Kind kind) {
      */
     public enum Kind {
         /**
-         * The step's rollback has run and is not needed again. Unless the step is a root, its operation id is released.
+         * The step's rollback has run, or must not run. Unless the step is a root, its operation id is released.
          */
         UNDONE,
         /** Closes the step. It keeps its operation id and its end record until the retention period expires. */

@@ -57,6 +57,10 @@ final class DefinitionRegistry {
         return nonDurableStepNames.size() < MAX_WARNINGS && nonDurableStepNames.add(name);
     }
 
+    List<String> names() {
+        return byName.values().stream().map(DurableDefinition::name).distinct().toList();
+    }
+
     boolean isEmpty() {
         return byName.isEmpty();
     }

@@ -30,7 +30,7 @@ record DuplicateHandler(
     /** Commits the intent. Returns null if the body may run, or the stored result of an earlier call. */
     OperationInterceptor.@Nullable Result begin(Intent intent) throws InterruptedException {
         while (true) {
-            String formerStepId = intent.hasId() ? findStepByFormerId(intent) : null;
+            String formerStepId = intent.hasId() ? definition.findStepByFormerName(intent.operationId()) : null;
             String earlierStepId = formerStepId == null ? attempt.begin(intent) : formerStepId;
             if (earlierStepId == null) {
                 return null;
@@ -40,21 +40,6 @@ record DuplicateHandler(
                 return earlierResult;
             }
         }
-    }
-
-    /** Finds a step stored under a former name. The id of an annotated operation is prefixed with its name. */
-    private @Nullable String findStepByFormerId(Intent intent) {
-        String id = intent.operationId();
-        boolean hasName = id.startsWith(intent.name() + ":");
-        return definition.formerNames().stream()
-                .map(name -> components
-                        .journal()
-                        .findStepId(
-                                name,
-                                hasName ? name + id.substring(intent.name().length()) : id))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
     }
 
     /**

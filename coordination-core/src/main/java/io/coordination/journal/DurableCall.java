@@ -278,6 +278,18 @@ final class DurableCall implements JournaledInterceptor {
         }
     }
 
+    @Override
+    public void skipRollback() {
+        try {
+            attempt().skipRollback(intent());
+        } catch (RuntimeException failure) {
+            log.warn(
+                    "The journal has not recorded that {} needs no rollback. This instance keeps trying, but until then a recovery may undo it: {}",
+                    call.id(),
+                    failure.toString());
+        }
+    }
+
     private void markForRollback(RollbackContext context) {
         String result = resultForRecovery(context.result());
         attempt().updateState(state -> state.markForRollback(intent().id(), result));

@@ -9,6 +9,7 @@ import io.coordination.work.internal.IncompatibleValueException;
 import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,18 @@ record DurableDefinition(
                 () -> new StoredValues(values.json(), context.workContext().saveForRollback(name))
                         .with(StoredValues.NOTES, values.header(StoredValues.NOTES))
                         .with(NAMES, byName().storedNames()));
+    }
+
+    /** The id of an annotated operation is prefixed with its name. */
+    @Nullable
+    String findStepByFormerName(String id) {
+        boolean hasName = id.startsWith(name + ":");
+        return formerNames.stream()
+                .map(former ->
+                        context.journal().get().findStepId(former, hasName ? former + id.substring(name.length()) : id))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     CallerContext saveCaller() {

@@ -1,6 +1,7 @@
 package io.coordination.journal;
 
 import io.coordination.CoordinationException;
+import io.coordination.Internal;
 import io.coordination.runtime.LogText;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Thrown when the journal rejects a call or a lock acquisition, or when an operation fails because of the journal even
  * though its body has returned.
  */
-public final class DurableOperationException extends CoordinationException {
+public class DurableOperationException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
@@ -44,6 +45,12 @@ public final class DurableOperationException extends CoordinationException {
     DurableOperationException(Reason reason, String message, @Nullable Throwable cause) {
         super(LogText.of(message), cause);
         this.reason = reason;
+    }
+
+    /** @hidden */
+    @Internal
+    protected DurableOperationException(DurableOperationException original, String message, @Nullable Throwable cause) {
+        this(original.reason, message, cause);
     }
 
     static DurableOperationException unavailable(String consequence, RuntimeException failure) {

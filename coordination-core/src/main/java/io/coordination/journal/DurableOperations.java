@@ -3,6 +3,7 @@ package io.coordination.journal;
 import io.coordination.Internal;
 import io.coordination.lock.LeaseGuard;
 import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.internal.StoredSuccesses;
 import io.coordination.runtime.SanitizingLogger;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -198,6 +199,12 @@ public final class DurableOperations implements AutoCloseable {
     @Internal
     public LeaseGuard leaseGuard() {
         return guard;
+    }
+
+    /** @hidden */
+    @Internal
+    public @Nullable StoredSuccesses storedSuccesses() {
+        return isInUse() ? new SuccessLookup(components.context(), components.definitions()) : null;
     }
 
     /** Starts recovering the operations of other processes. Call this once the rollbacks are able to run. */

@@ -154,7 +154,7 @@ public interface Journal {
      */
     boolean replace(String rootId, Progress expected, Progress next);
 
-    /** Applies the changes in one transaction, which may be lost if the database crashes. */
+    /** Applies the changes in one transaction. Unless a step is undone, it may be lost if the database crashes. */
     void write(List<Change> changes);
 
     /**

@@ -36,6 +36,9 @@ final class RunningAttempt {
     private final Attempt state;
     private final AtomicInteger positionCounter = new AtomicInteger();
     private final Map<String, BooleanSupplier> nestedOutcomes = new ConcurrentHashMap<>();
+    /** The steps that need no rollback, and whether the journal knows that. */
+    private final Map<Intent, Boolean> skippedRollbacks = new ConcurrentHashMap<>();
+
     private volatile long leaseMarker;
 
     /** The transaction that contains the verdict; null if no verdict was written in a transaction. */
@@ -235,6 +238,21 @@ final class RunningAttempt {
                         "The database has not confirmed the success of the operation " + operationId
                                 + ". It has either succeeded, or will be undone. If it has an id, call it again with that id.",
                         cause);
+    }
+
+    void skipRollback(Intent step) {
+        updateState(attempt -> attempt.markUndone(step.id()));
+        skippedRollbacks.putIfAbsent(step, false);
+        recordSkippedRollbacks();
+    }
+
+    void recordSkippedRollbacks() {
+        skippedRollbacks.forEach((step, isRecorded) -> {
+            if (!isRecorded) {
+                journal.write(List.of(new Change(step, Change.Kind.UNDONE)));
+                skippedRollbacks.put(step, true);
+            }
+        });
     }
 
     void onRollbackFailed(String name, Throwable failure) {

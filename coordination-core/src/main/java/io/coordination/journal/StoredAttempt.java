@@ -2,6 +2,7 @@ package io.coordination.journal;
 
 import io.coordination.journal.internal.Fingerprint;
 import io.coordination.lock.Resource;
+import io.coordination.work.internal.CallerContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -111,9 +112,16 @@ record StoredAttempt(List<StoredStep> steps) {
         if (!StoredValues.hasSameArguments(step, fingerprint)) {
             return DuplicateOutcome.OTHER_ARGUMENTS;
         }
-        return isKept(step) || step.progress().state() == Progress.State.CLOSED
-                ? DuplicateOutcome.RESULT
-                : DuplicateOutcome.OPEN;
+        return hasResult(step) ? DuplicateOutcome.RESULT : DuplicateOutcome.OPEN;
+    }
+
+    boolean hasResult(String stepId, CallerContext caller) {
+        StoredStep step = step(stepId);
+        return step != null && hasResult(step) && !caller.hasOtherTenantThan(StoredValues.tenantOf(step));
+    }
+
+    private boolean hasResult(StoredStep step) {
+        return step.intent().hasId() && (isKept(step) || step.progress().state() == Progress.State.CLOSED);
     }
 
     private boolean isKept(StoredStep step) {

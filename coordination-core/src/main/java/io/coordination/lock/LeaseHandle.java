@@ -125,9 +125,7 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
 
     @Override
     public boolean ignoresConfiguredFencing() {
-        return isViewFenced == null
-                && !isFenced()
-                && manager.workListeners.isConfiguredAsFenced(grant.waiter.requested);
+        return isViewFenced == null && !isFenced() && manager.workListeners.needsFencingWarning(grant.waiter.requested);
     }
 
     @Override
@@ -419,6 +417,7 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
         if (threadClosedCount != null) {
             grant.isFrameless = false;
             threadClosedCount.incrementAndGet();
+            manager.frames.notifyListeners();
         }
         return grant.closeHandle();
     }

@@ -1,8 +1,10 @@
 package io.coordination.lock;
 
 import io.coordination.CoordinationException;
+import io.coordination.Internal;
 import io.coordination.runtime.LogText;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when a lease could not be acquired. The caller holds nothing, and is no longer queued. */
 public class LockNotAcquiredException extends CoordinationException {
@@ -26,6 +28,14 @@ public class LockNotAcquiredException extends CoordinationException {
         super(LogText.of(refusal.toMessage(resource, waited)), refusal.cause());
         this.resource = resource;
         this.reason = refusal.reason();
+    }
+
+    /** @hidden */
+    @Internal
+    protected LockNotAcquiredException(LockNotAcquiredException original, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.resource = original.resource;
+        this.reason = original.reason;
     }
 
     public Resource resource() {

@@ -131,6 +131,10 @@ public record LockOptions(
                 lease, waitAtMost, value, maxRetries, maximumHold, onLost, renew, minimumHold, permits, fenced);
     }
 
+    /**
+     * {@return a copy with the given number of retries} They replace the configured {@code waitAtMost} of the lock, but
+     * not a different one.
+     */
     public LockOptions withMaxRetries(int value) {
         return new LockOptions(
                 lease, waitAtMost, retryInterval, value, maximumHold, onLost, renew, minimumHold, permits, fenced);
@@ -164,6 +168,18 @@ public record LockOptions(
     public LockOptions withFenced(boolean value) {
         return new LockOptions(
                 lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits, value);
+    }
+
+    /** Drops a wait that only stems from the configuration, if the caller has chosen a number of retries. */
+    LockOptions preferringOwnRetries(LockOptions configured) {
+        boolean hasOwnRetries = maxRetries != configured.maxRetries && maxRetries != DEFAULTS.maxRetries;
+        return hasOwnRetries && Objects.equals(waitAtMost, configured.waitAtMost) ? withWaitAtMost(null) : this;
+    }
+
+    /** Whether these options have kept the lease of the fixed defaults, although another one is configured. */
+    @SuppressWarnings("ReferenceEquality") // an equal duration was chosen on purpose
+    boolean ignores(LockOptions configured) {
+        return lease == DEFAULTS.lease && !lease.equals(configured.lease);
     }
 
     /** Returns the maximum time for which a lease is held while its holder is still running. */

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The resources that one call locks, each with its options. Immutable.
@@ -94,6 +96,14 @@ public final class LockSet {
     /** {@return a copy in which the options of each resource are changed} */
     public LockSet withOptions(UnaryOperator<LockOptions> change) {
         return new LockSet(resources, options.stream().map(change).toList());
+    }
+
+    LockSet mapOptions(BiFunction<Resource, LockOptions, LockOptions> change) {
+        return new LockSet(
+                resources,
+                IntStream.range(0, options.size())
+                        .mapToObj(i -> change.apply(resources.get(i), options.get(i)))
+                        .toList());
     }
 
     /** Returns the options, in the order of the resources. */

@@ -3,6 +3,7 @@ package io.coordination.lock;
 import io.coordination.lock.internal.WaitTracer;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
@@ -44,10 +45,9 @@ final class StripedLockManager implements DistributedLockManager {
     private final TimeSource time;
     private final Executor executor;
     private final UnaryOperator<Runnable> decorator;
-    private final LockOptions defaults;
+    private final ConfiguredOptions configured;
     private final Duration maxLease;
-    private final Map<String, LockOptions> namedOptions;
-    private final UnaryOperator<String> optionsKeyResolver;
+
     private final Tickets tickets;
     private final @Nullable Scheduler ownedScheduler;
     private final LockCounters counters;
@@ -55,7 +55,7 @@ final class StripedLockManager implements DistributedLockManager {
     private final Alarm alarm;
     private final EffectRunner runner;
     private final Stripe[] stripes = new Stripe[STRIPE_COUNT];
-    private final ThreadFrames frames = new ThreadFrames();
+    private final ThreadFrames frames;
     final BlockedHolders blockedHolders;
     private final PermitQueues permits;
 
@@ -70,11 +70,11 @@ final class StripedLockManager implements DistributedLockManager {
         this.time = builder.timeSource;
         this.executor = builder.executor;
         this.decorator = builder.decorator;
-        this.defaults = builder.defaultOptions;
-        this.namedOptions = builder.namedOptions;
-        this.optionsKeyResolver = builder.optionsKeyMapper;
+        this.configured = new ConfiguredOptions(
+                builder.defaultOptions, builder.namedOptions, builder.optionsKeyMapper, new WarningLimit());
         this.maxLease = store.longestLease();
         this.tickets = tickets;
+        this.frames = new ThreadFrames(builder.workListeners);
         this.waitTracer = builder.waitTracer;
         this.guardedLeases = new GuardedLeases(builder.guard);
         Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(time);
@@ -85,11 +85,7 @@ final class StripedLockManager implements DistributedLockManager {
                 time,
                 this::stripe,
                 frames,
-                new WorkListeners(
-                        builder.workListeners,
-                        builder.fencing,
-                        resource -> optionsFor(resource).fenced(),
-                        time),
+                new WorkListeners(builder.workListeners, builder.fencing, configured::needsFencingWarning, time),
                 new HoldLimit(maxLease),
                 this::toAsyncCallback);
         if (builder.fencing != null) {
@@ -111,7 +107,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public Lease acquire(Resource resource, LockOptions options) throws InterruptedException {
-        return prepareForWork(doAcquire(resource, options));
+        return prepareForWork(doAcquire(resource, configured.resolve(resource, options)));
     }
 
     @Override
@@ -120,7 +116,7 @@ final class StripedLockManager implements DistributedLockManager {
         if (reentered != null) {
             return Optional.of(prepareForWork(reentered));
         }
-        Waiter waiter = beginAcquisition(resource, options);
+        Waiter waiter = beginAcquisition(resource, configured.resolve(resource, options));
         WaitOutcome outcome = await(waiter);
         if (outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY) {
             return Optional.empty();
@@ -166,7 +162,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public CompletableFuture<Lease> acquireAsync(Resource resource, LockOptions options) {
-        return doAcquireAsync(resource, options, LeaseHandle::storeMinimumHold);
+        return doAcquireAsync(resource, configured.resolve(resource, options), LeaseHandle::storeMinimumHold);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
@@ -222,13 +218,17 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public Lease acquireAll(LockSet locks) throws InterruptedException {
-        return prepareForWork(BlockingGroupAcquisition.acquire(locks, time, this::doAcquire));
+        return prepareForWork(
+                BlockingGroupAcquisition.acquire(locks.mapOptions(configured::resolve), time, this::doAcquire));
     }
 
     @Override
     public CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
         return AsyncGroupAcquisition.acquire(
-                locks, held, time, (resource, options) -> doAcquireAsync(resource, options, lease -> {}));
+                locks.mapOptions(configured::resolve),
+                held,
+                time,
+                (resource, options) -> doAcquireAsync(resource, options, lease -> {}));
     }
 
     @Override
@@ -249,7 +249,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public LockOptions optionsFor(Resource resource) {
-        return namedOptions.getOrDefault(optionsKeyResolver.apply(resource.name()), defaults);
+        return configured.of(resource);
     }
 
     @Override

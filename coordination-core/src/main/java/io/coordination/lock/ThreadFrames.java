@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.FencingListener;
+import io.coordination.lock.internal.ThreadLockListener;
 import io.coordination.runtime.RunningBody;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,21 @@ import org.jspecify.annotations.Nullable;
 final class ThreadFrames implements FencingListener.ThreadLeases {
 
     private final ThreadLocal<FrameStack> stacks = ThreadLocal.withInitial(FrameStack::new);
+    private final List<ThreadLockListener> listeners = new ArrayList<>();
+
+    ThreadFrames(List<LockedWorkListener> workListeners) {
+        for (LockedWorkListener candidate : workListeners) {
+            if (candidate instanceof ThreadLockListener listener) {
+                listeners.add(listener);
+                listener.connect(
+                        () -> mayHoldLease() || !stacks.get().ofAsyncBodies.isEmpty());
+            }
+        }
+    }
+
+    void notifyListeners() {
+        listeners.forEach(ThreadLockListener::onChange);
+    }
 
     /**
      * The frames of one thread. A transaction may keep thousands of frames and close the outermost first, so no
@@ -65,6 +81,7 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
         }
         frames.innermost = frame;
         frame.outerOfResource = frames.byResource.put(lease.grant().waiter.requested, frame);
+        notifyListeners();
         return frame;
     }
 
@@ -113,6 +130,7 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
             return body.apply(LeaseHandle.notifyWorkListeners(lease));
         } finally {
             listed.subList(outerCount, listed.size()).clear();
+            notifyListeners();
         }
     }
 
@@ -180,7 +198,7 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
         return frame == null ? null : frame.lease.reenter();
     }
 
-    private static final class Frame implements LeaseFrame, GrantFrames.Entry {
+    private final class Frame implements LeaseFrame, GrantFrames.Entry {
 
         final LeaseHandle lease;
         private Lease current;
@@ -247,6 +265,7 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
                 return;
             }
             unlink();
+            notifyListeners();
             if (interrupter != null) {
                 lease.grant().lossListeners().remove(interrupter);
                 body.leave();

@@ -16,7 +16,7 @@ final class WorkListeners {
 
     private final List<LockedWorkListener> listeners;
     private final @Nullable FencingListener fencing;
-    private final Predicate<Resource> isConfiguredAsFenced;
+    private final Predicate<Resource> needsFencingWarning;
     private final TimeSource time;
     private final ThreadLocal<LastCall> lastCall = ThreadLocal.withInitial(LastCall::new);
 
@@ -31,16 +31,16 @@ final class WorkListeners {
     WorkListeners(
             List<LockedWorkListener> listeners,
             @Nullable FencingListener fencing,
-            Predicate<Resource> isConfiguredAsFenced,
+            Predicate<Resource> needsFencingWarning,
             TimeSource time) {
-        this.isConfiguredAsFenced = isConfiguredAsFenced;
+        this.needsFencingWarning = needsFencingWarning;
         this.fencing = fencing;
         this.listeners = List.copyOf(listeners);
         this.time = time;
     }
 
-    boolean isConfiguredAsFenced(Resource resource) {
-        return fencing != null && isConfiguredAsFenced.test(resource);
+    boolean needsFencingWarning(Resource resource) {
+        return fencing != null && needsFencingWarning.test(resource);
     }
 
     /** Not skipped for re-entry, because the thread may be in another transaction by then. */

@@ -90,6 +90,11 @@ public interface AtomicOperationExecutor extends AutoCloseable {
     /** {@return the default options for operations} */
     OperationOptions defaultOptions();
 
+    /** {@return the configured options, with the changes that the operation makes to them} */
+    default OperationOptions optionsFor(Operation<?> operation) {
+        return operation.options(defaultOptions());
+    }
+
     /**
      * Finishes the current operations like {@link #shutDown()}, but continues to accept new ones. The default
      * implementation, for custom executors, shuts the executor down.

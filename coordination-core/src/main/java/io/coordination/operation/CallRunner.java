@@ -212,6 +212,16 @@ final class CallRunner {
             OperationInterceptor interceptor = call.interceptor;
             Result bodyResult = new Result(value, thrown);
             Result effectiveResult = interceptor == null ? bodyResult : interceptor.afterBody(bodyResult);
+            if (bodyStarted) {
+                call.needsNoRollback = (attempt == 1 || call.needsNoRollback)
+                        && call.operation.needsNoRollbackAfter(thrown)
+                        && effectiveResult.failure() == thrown
+                        && !call.isCancelled();
+            }
+            // A caller in a transaction gets the failure long before the operation ends
+            if (interceptor != null && call.needsNoRollback && attempt > call.options.retries()) {
+                interceptor.skipRollback();
+            }
             return offloadIfCallerReleased(report((now, effects) -> lifecycle.onBodyExited(
                     call, attempt, bodyStarted, effectiveResult.value(), effectiveResult.failure(), now, effects)));
         }
@@ -298,6 +308,9 @@ final class CallRunner {
         private @Nullable Step completeOperation() {
             OperationInterceptor interceptor = call.interceptor;
             if (interceptor != null) {
+                if (call.needsNoRollback) {
+                    interceptor.skipRollback();
+                }
                 interceptor.onEnded();
             }
             releaseLeases();

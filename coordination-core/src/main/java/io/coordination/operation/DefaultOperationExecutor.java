@@ -4,6 +4,7 @@ import io.coordination.operation.ResultFuture.Milestone;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
@@ -77,7 +78,9 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
                 builder.locks,
                 builder.whenFull == WhenFull.WAIT ? builder.offerTimeout : Duration.ZERO,
                 builder.stallThreshold,
-                new AtomicLong());
+                new AtomicLong(),
+                new StoredDependencies(stepLock, builder.storedSuccesses),
+                new WarningLimit());
         nestedRunner = new NestedOperationRunner(stepLock, submitter, lender, runner);
     }
 

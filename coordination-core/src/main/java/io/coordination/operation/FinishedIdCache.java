@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FinishedIdCache {
 
-    private record Entry(OperationOutcome outcome, long endedAt) {}
+    private record Entry(OperationOutcome outcome, @Nullable String tenant, long endedAt) {}
 
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final int maxSize;
@@ -22,9 +22,9 @@ final class FinishedIdCache {
         this.retentionNanos = retentionNanos;
     }
 
-    void add(String id, OperationOutcome outcome, long now) {
+    void add(String id, OperationOutcome outcome, @Nullable String tenant, long now) {
         entries.remove(id);
-        entries.put(id, new Entry(outcome, now));
+        entries.put(id, new Entry(outcome, tenant, now));
         evict(now);
     }
 
@@ -33,6 +33,12 @@ final class FinishedIdCache {
     OperationOutcome outcome(String id, long now) {
         Entry found = entries.get(id);
         return found == null || now - found.endedAt() > retentionNanos ? null : found.outcome();
+    }
+
+    @Nullable
+    String tenant(String id) {
+        Entry found = entries.get(id);
+        return found == null ? null : found.tenant();
     }
 
     int size() {

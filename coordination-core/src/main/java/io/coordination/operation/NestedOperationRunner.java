@@ -20,6 +20,7 @@ record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, Sl
     <T extends @Nullable Object> OperationHandle<T> start(Operation<T> operation, OperationCall<?> outer)
             throws InterruptedException {
         OperationCall<T> call = submitter.create(operation, true);
+        submitter.resolveStoredDependencies(List.of(call));
         while (true) {
             Admission admission = stepLock.runStep((now, effects) -> {
                 requireOuterRunning(call, outer);

@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import io.coordination.Internal;
+import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.Resource;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -35,35 +37,40 @@ public final class Operation<T extends @Nullable Object> {
     private final String name;
     final OperationBody<?> body;
     private final boolean isAsync;
-    private final @Nullable String id;
-    private final @Nullable String key;
-    private final List<Dependency> dependencies;
-    private final @Nullable Rollback rollback;
-    private final @Nullable LockSet lock;
-    private final @Nullable UnaryOperator<OperationOptions> optionsCustomizer;
-    private final OperationInterceptor.@Nullable Factory interceptor;
+    private final Settings settings;
 
-    private Operation(
-            String name,
-            OperationBody<?> body,
-            boolean isAsync,
-            @Nullable String id,
-            @Nullable String key,
-            List<Dependency> dependencies,
-            @Nullable Rollback rollback,
-            @Nullable LockSet lock,
-            @Nullable UnaryOperator<OperationOptions> optionsCustomizer,
-            OperationInterceptor.@Nullable Factory interceptor) {
+    /** Never changes once an operation has it. */
+    private static final class Settings implements Cloneable {
+        private @Nullable String id;
+        private @Nullable String key;
+        private List<Dependency> dependencies = List.of();
+        private @Nullable Rollback rollback;
+        private List<Class<? extends Throwable>> noRollbackFor = List.of();
+        private @Nullable LockSet lock;
+        private @Nullable UnaryOperator<OperationOptions> optionsCustomizer;
+        private OperationInterceptor.@Nullable Factory interceptor;
+        private boolean hasNonBlockingCaller;
+
+        Settings copy() {
+            try {
+                return (Settings) clone();
+            } catch (CloneNotSupportedException impossible) {
+                throw new AssertionError(impossible);
+            }
+        }
+    }
+
+    private Operation(String name, OperationBody<?> body, boolean isAsync, Settings settings) {
         this.name = name;
         this.body = body;
         this.isAsync = isAsync;
-        this.id = id;
-        this.key = key;
-        this.dependencies = dependencies;
-        this.rollback = rollback;
-        this.lock = lock;
-        this.optionsCustomizer = optionsCustomizer;
-        this.interceptor = interceptor;
+        this.settings = settings;
+    }
+
+    private Operation<T> with(Consumer<Settings> change) {
+        Settings changed = settings.copy();
+        change.accept(changed);
+        return new Operation<>(name, body, isAsync, changed);
     }
 
     /**
@@ -100,7 +107,7 @@ public final class Operation<T extends @Nullable Object> {
 
     private static <T extends @Nullable Object> Operation<T> of(String name, OperationBody<?> body, boolean isAsync) {
         requireValid("The name of an operation", name);
-        return new Operation<>(name, body, isAsync, null, null, List.of(), null, null, null, null);
+        return new Operation<>(name, body, isAsync, new Settings());
     }
 
     /**
@@ -109,15 +116,13 @@ public final class Operation<T extends @Nullable Object> {
      */
     public Operation<T> withId(String value) {
         requireValid("The id of an operation", value);
-        return new Operation<>(
-                name, body, isAsync, value, key, dependencies, rollback, lock, optionsCustomizer, interceptor);
+        return with(copy -> copy.id = value);
     }
 
     /** Sets a non-blank key. Operations with the same key never overlap, regardless of the executor's concurrency. */
     public Operation<T> withKey(String value) {
         requireValid("The key of an operation", value);
-        return new Operation<>(
-                name, body, isAsync, id, value, dependencies, rollback, lock, optionsCustomizer, interceptor);
+        return with(copy -> copy.key = value);
     }
 
     /** Adds the ids of operations that must succeed first. */
@@ -134,30 +139,33 @@ public final class Operation<T extends @Nullable Object> {
         if (added.isEmpty()) {
             return this;
         }
-        LinkedHashSet<Dependency> combined = new LinkedHashSet<>(dependencies);
+        LinkedHashSet<Dependency> combined = new LinkedHashSet<>(settings.dependencies);
         combined.addAll(added);
         if (combined.size() > MOST_DEPENDENCIES) {
             throw new IllegalArgumentException("An operation must have at most " + MOST_DEPENDENCIES
                     + " dependencies, but " + name + " has " + combined.size()
                     + ". Let it depend on an intermediate operation that depends on some of them.");
         }
-        return new Operation<>(
-                name, body, isAsync, id, key, List.copyOf(combined), rollback, lock, optionsCustomizer, interceptor);
+        return with(copy -> copy.dependencies = List.copyOf(combined));
     }
 
     /** Sets the rollback that runs if the operation fails, is cancelled or times out after it has started. */
     public Operation<T> withRollback(Rollback value) {
-        return new Operation<>(
-                name,
-                body,
-                isAsync,
-                id,
-                key,
-                dependencies,
-                Objects.requireNonNull(value, "rollback"),
-                lock,
-                optionsCustomizer,
-                interceptor);
+        return with(copy -> copy.rollback = Objects.requireNonNull(value, "rollback"));
+    }
+
+    /**
+     * Adds the exceptions, including their subclasses, with which the body says that it has left nothing to undo. Its
+     * rollback then does not run, also not after a crash. Nested operations that have succeeded are still undone. So is
+     * an operation that has timed out or was cancelled, or one of whose earlier attempts has failed in another way.
+     */
+    @SafeVarargs
+    public final Operation<T> noRollbackFor(Class<? extends Throwable>... types) {
+        List<Class<? extends Throwable>> combined = new ArrayList<>(settings.noRollbackFor);
+        for (Class<? extends Throwable> type : types) {
+            combined.add(type);
+        }
+        return types.length == 0 ? this : with(copy -> copy.noRollbackFor = List.copyOf(combined));
     }
 
     /**
@@ -173,17 +181,7 @@ public final class Operation<T extends @Nullable Object> {
      * earlier locks.
      */
     public Operation<T> withLocks(LockSet value) {
-        return new Operation<>(
-                name,
-                body,
-                isAsync,
-                id,
-                key,
-                dependencies,
-                rollback,
-                Objects.requireNonNull(value, "locks"),
-                optionsCustomizer,
-                interceptor);
+        return with(copy -> copy.lock = Objects.requireNonNull(value, "locks"));
     }
 
     /** {@return a copy of this operation with the given priority} */
@@ -199,10 +197,10 @@ public final class Operation<T extends @Nullable Object> {
     /** Customizes the options, starting from the executor's defaults. */
     public Operation<T> withOptions(UnaryOperator<OperationOptions> customizer) {
         Objects.requireNonNull(customizer.apply(OperationOptions.defaults()), "options");
-        UnaryOperator<OperationOptions> previous = optionsCustomizer;
+        UnaryOperator<OperationOptions> previous = settings.optionsCustomizer;
         UnaryOperator<OperationOptions> combined =
                 previous == null ? customizer : options -> customizer.apply(previous.apply(options));
-        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, combined, interceptor);
+        return with(copy -> copy.optionsCustomizer = combined);
     }
 
     /**
@@ -212,7 +210,17 @@ public final class Operation<T extends @Nullable Object> {
      */
     @Internal
     public Operation<T> withInterceptor(OperationInterceptor.Factory value) {
-        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, optionsCustomizer, value);
+        return with(copy -> copy.interceptor = value);
+    }
+
+    /**
+     * Declares that the submitting thread must not wait for the journal, so that a worker looks up the dependencies.
+     *
+     * @hidden
+     */
+    @Internal
+    public Operation<T> withNonBlockingCaller() {
+        return with(copy -> copy.hasNonBlockingCaller = true);
     }
 
     /** {@return the name, which identifies the kind of operation} */
@@ -222,22 +230,22 @@ public final class Operation<T extends @Nullable Object> {
 
     /** {@return the assigned id, or null if an id is generated for each call} */
     public @Nullable String id() {
-        return id;
+        return settings.id;
     }
 
     /** {@return the key that no two running operations share, or null if there is none} */
     public @Nullable String key() {
-        return key;
+        return settings.key;
     }
 
     /** {@return the operations that must finish first} */
     public List<Dependency> dependencies() {
-        return dependencies;
+        return settings.dependencies;
     }
 
     /** {@return the effective options, using {@code defaults} for those that were not set} */
     public OperationOptions options(OperationOptions defaults) {
-        return optionsCustomizer == null ? defaults : optionsCustomizer.apply(defaults);
+        return settings.optionsCustomizer == null ? defaults : settings.optionsCustomizer.apply(defaults);
     }
 
     /**
@@ -247,7 +255,7 @@ public final class Operation<T extends @Nullable Object> {
      */
     @Internal
     public boolean hasRollbackInMemory() {
-        return rollback != null && interceptor == null;
+        return settings.rollback != null && settings.interceptor == null;
     }
 
     /** Returns the result, or the stage that completes with it if the operation {@link #isAsync}. */
@@ -260,27 +268,41 @@ public final class Operation<T extends @Nullable Object> {
         return body;
     }
 
+    boolean hasNonBlockingCaller() {
+        return settings.hasNonBlockingCaller;
+    }
+
+    /** The loss of a lease is also thrown after a body that has done its work. */
+    boolean needsNoRollbackAfter(@Nullable Throwable failure) {
+        return failure != null
+                && !(failure instanceof LeaseLostException)
+                && settings.noRollbackFor.stream().anyMatch(type -> type.isInstance(failure));
+    }
+
     boolean isAsync() {
         return isAsync;
     }
 
     @Nullable
     Rollback rollback() {
-        return rollback;
+        return settings.rollback;
     }
 
     @Nullable
     LockSet lock() {
-        return lock == null || interceptor == null ? lock : lock.withOptions(interceptor::lockOptions);
+        return settings.lock == null || settings.interceptor == null
+                ? settings.lock
+                : settings.lock.withOptions(settings.interceptor::lockOptions);
     }
 
     OperationInterceptor.@Nullable Factory interceptor() {
-        return interceptor;
+        return settings.interceptor;
     }
 
     /** Whether a call may share the result of another call with the same id. */
     boolean mayJoin(Operation<?> other) {
-        return interceptor == null || other.interceptor != null && interceptor.mayJoin(other.interceptor);
+        return settings.interceptor == null
+                || other.settings.interceptor != null && settings.interceptor.mayJoin(other.settings.interceptor);
     }
 
     /** Validates an id, a name or a key. */
@@ -298,6 +320,6 @@ public final class Operation<T extends @Nullable Object> {
 
     @Override
     public String toString() {
-        return id == null ? name : name + " " + id;
+        return settings.id == null ? name : name + " " + settings.id;
     }
 }

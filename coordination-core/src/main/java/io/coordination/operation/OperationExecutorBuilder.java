@@ -2,6 +2,7 @@ package io.coordination.operation;
 
 import io.coordination.Internal;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.operation.internal.StoredSuccesses;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Builds an {@link AtomicOperationExecutor}. Every setting has a default. Not thread-safe. */
@@ -45,6 +47,7 @@ public final class OperationExecutorBuilder {
     DistributedLockManager locks;
 
     WorkContext workContext = WorkContext.NONE;
+    Supplier<@Nullable StoredSuccesses> storedSuccesses = () -> null;
     OperationSurroundings surroundings = (id, operation) -> OperationSurroundings.Surrounding.NONE;
     final List<OperationObserver> observers = new ArrayList<>();
 
@@ -200,6 +203,17 @@ public final class OperationExecutorBuilder {
     @Internal
     public OperationExecutorBuilder workContext(WorkContext value) {
         workContext = value;
+        return this;
+    }
+
+    /**
+     * Sets where to look up the dependencies that have not succeeded in this executor.
+     *
+     * @hidden
+     */
+    @Internal
+    public OperationExecutorBuilder storedSuccesses(Supplier<@Nullable StoredSuccesses> value) {
+        storedSuccesses = value;
         return this;
     }
 

@@ -71,6 +71,9 @@ public interface OperationInterceptor {
         return null;
     }
 
+    /** Called, possibly twice, if the call has failed and its rollback must never run. Must not throw. */
+    default void skipRollback() {}
+
     /** Leaves the rollback to the next holder of the lock. */
     default void leaveRollback(RollbackContext context) {}
 

@@ -77,7 +77,7 @@ public record OperationOptions(
         requireBetween("rollbackAttempts", rollbackAttempts, 1);
     }
 
-    /** {@return the defaults: medium priority, a timeout of 30 s for the body, and no queue timeout} */
+    /** {@return the defaults: medium priority, a timeout of 30 s for the body, and no queue timeout} No property changes them. To change one of the configured options, start from {@link AtomicOperationExecutor#optionsFor}. */
     public static OperationOptions defaults() {
         return DEFAULTS;
     }
@@ -138,6 +138,15 @@ public record OperationOptions(
     /** {@return a copy with the given {@link #whenDuplicate()} policy} */
     public OperationOptions withWhenDuplicate(WhenDuplicate value) {
         return copyWith(draft -> draft.whenDuplicate = value);
+    }
+
+    /** Whether these options stem from the fixed defaults, and have kept a timeout that is configured otherwise. */
+    @SuppressWarnings("ReferenceEquality") // an equal duration was chosen on purpose
+    boolean ignores(OperationOptions configured) {
+        return cancelGrace == DEFAULTS.cancelGrace
+                && configured.cancelGrace != cancelGrace
+                && ((queueTimeout == null && configured.queueTimeout != null)
+                        || (timeout == DEFAULTS.timeout && !Objects.equals(timeout, configured.timeout)));
     }
 
     private OperationOptions copyWith(Consumer<Draft> change) {

@@ -57,6 +57,13 @@ final class OperationRegistry {
         return active.get(id);
     }
 
+    boolean isKnownTo(OperationTask dependent, String id, long now) {
+        OperationTask other = find(id);
+        return (other != null || finishedIds.outcome(id, now) != null)
+                && !dependent.callerContext.hasOtherTenantThan(
+                        other == null ? finishedIds.tenant(id) : other.owningTenant());
+    }
+
     void register(OperationTask task) {
         task.sequence = ++sequence;
         active.put(task.id, task);
@@ -87,7 +94,7 @@ final class OperationRegistry {
     /** Retains the outcome of a finished operation if its id was exposed, because later operations may depend on it. */
     void retainOutcome(OperationTask task, Completion completion) {
         if (task.isIdKnown) {
-            finishedIds.add(task.id, completion.outcome(), completion.endedAt());
+            finishedIds.add(task.id, completion.outcome(), task.owningTenant(), completion.endedAt());
         }
     }
 

@@ -1,10 +1,12 @@
 package io.coordination.operation;
 
+import io.coordination.Internal;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when an operation is not accepted or is evicted from the queue. No part of the operation has run. */
-public final class OperationRejectedException extends RejectedExecutionException {
+public class OperationRejectedException extends RejectedExecutionException {
 
     private static final long serialVersionUID = 1L;
 
@@ -33,6 +35,16 @@ public final class OperationRejectedException extends RejectedExecutionException
         this.id = id;
         this.reason = reason;
         this.path = List.copyOf(path);
+    }
+
+    /** @hidden */
+    @Internal
+    protected OperationRejectedException(
+            OperationRejectedException original, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.id = original.id;
+        this.reason = original.reason;
+        this.path = original.path;
     }
 
     /** {@return the id of the operation} */

@@ -176,7 +176,7 @@ final class OperationRun {
             return end(now);
         }
         shouldRetryAfterRollback = false;
-        if (task.operation.rollback() != null && body != BodyOutcome.NOT_STARTED) {
+        if (task.operation.rollback() != null && body != BodyOutcome.NOT_STARTED && !task.needsNoRollback) {
             addCompensation(new Compensation(task, body, result));
         }
         return startNextRollback(now);

@@ -57,7 +57,7 @@ final class OperationScheduler {
         }
         List<String> cycle = isBatch
                 ? DependencyOrder.findCycle(tasks.stream()
-                        .map(task -> new Node(task.id, task.operation.dependencies()))
+                        .map(task -> new Node(task.id, task.dependencies))
                         .toList())
                 : List.of();
         if (!cycle.isEmpty()) {
@@ -81,7 +81,7 @@ final class OperationScheduler {
     @Nullable
     Refused validateDependencies(
             OperationTask task, Map<String, OperationTask> batch, @Nullable OperationTask enclosing, long now) {
-        for (Dependency dependency : task.operation.dependencies()) {
+        for (Dependency dependency : task.dependencies) {
             String id = dependency.id();
             if (id.equals(task.id)) {
                 return new Refused(task, CYCLE, List.of(id, id));
@@ -91,17 +91,22 @@ final class OperationScheduler {
                     return new Refused(task, CYCLE, List.of(task.id, id, task.id));
                 }
             }
-            if (registry.find(id) == null && !batch.containsKey(id) && registry.finishedIds.outcome(id, now) == null) {
+            if (!batch.containsKey(id) && !registry.isKnownTo(task, id, now)) {
                 return new Refused(task, UNKNOWN_DEPENDENCY, List.of(task.id, id));
             }
         }
         return null;
     }
 
+    /** Whether the dependency is met, or may yet be met, by an operation of this executor. */
+    boolean mayBeMet(Dependency dependency, OperationTask task, long now) {
+        return registry.isKnownTo(task, dependency.id(), now) && findSkipCause(dependency, task, now) == null;
+    }
+
     /** Whether the operation can start immediately and therefore needs no queue capacity. */
     private boolean canBegin(OperationTask task) {
         OperationTask next = queue.first();
-        return task.operation.dependencies().isEmpty()
+        return task.dependencies.isEmpty()
                 && hasSlotFor(task)
                 && (next == null || !hasSlotFor(next))
                 && (task.key == null || queue.holder(task.key) == null);
@@ -123,7 +128,7 @@ final class OperationScheduler {
     }
 
     private void linkDependencies(OperationTask task, long now) {
-        for (Dependency dependency : task.operation.dependencies()) {
+        for (Dependency dependency : task.dependencies) {
             SkipCause skipCause = findSkipCause(dependency, task, now);
             if (skipCause != null) {
                 dependencyResolver.skip(skipCause);
@@ -148,7 +153,8 @@ final class OperationScheduler {
      * Returns null unless the operation requires this dependency to succeed and the dependency has failed or is no
      * longer retained.
      */
-    private @Nullable SkipCause findSkipCause(Dependency dependency, OperationTask task, long now) {
+    @Nullable
+    SkipCause findSkipCause(Dependency dependency, OperationTask task, long now) {
         OperationTask other = registry.find(dependency.id());
         OperationOutcome outcome = other == null ? registry.finishedIds.outcome(dependency.id(), now) : null;
         boolean maySucceed = other == null ? outcome == OperationOutcome.SUCCEEDED : !other.failed;
@@ -225,7 +231,7 @@ final class OperationScheduler {
     /** Returns a dependency that must finish before a nested operation can start, or null if there is none. */
     @Nullable
     OperationTask findUnmetDependency(OperationTask task, OperationTask outer) {
-        for (Dependency dependency : task.operation.dependencies()) {
+        for (Dependency dependency : task.dependencies) {
             OperationTask other = registry.find(dependency.id());
             if (other != null && !hasSucceededWithin(outer, other) && !(other.failed && needsSuccess(dependency))) {
                 return other;
@@ -237,7 +243,7 @@ final class OperationScheduler {
     /** Returns the reason for skipping a nested operation whose dependencies have finished, or null if it can run. */
     @Nullable
     SkipCause findNestedSkipCause(OperationTask task, long now) {
-        for (Dependency dependency : task.operation.dependencies()) {
+        for (Dependency dependency : task.dependencies) {
             SkipCause skipCause = findSkipCause(dependency, task, now);
             if (skipCause != null) {
                 return skipCause;

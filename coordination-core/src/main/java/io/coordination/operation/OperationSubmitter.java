@@ -7,13 +7,16 @@ import io.coordination.operation.OperationRejectedException.Reason;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.internal.WorksForOperation;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Moment;
 import io.coordination.work.internal.CallerContext;
 import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +37,9 @@ record OperationSubmitter(
         @Nullable DistributedLockManager locks,
         Duration offerTimeout,
         Duration stallThreshold,
-        AtomicLong idSequence) {
+        AtomicLong idSequence,
+        StoredDependencies storedDependencies,
+        WarningLimit warnings) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
@@ -46,6 +51,11 @@ record OperationSubmitter(
         // A recovery and a repeated rollback restore the context of the original call
         boolean isForEarlierCall =
                 operation.body() instanceof WorksForOperation || operation.body() instanceof RollbackRetry;
+        if (!isForEarlierCall && options.ignores(defaultOptions) && warnings.once(operation.name())) {
+            log.warn(
+                    "The operation {} starts from OperationOptions.defaults(), and so ignores its configured timeouts. Start from AtomicOperationExecutor.optionsFor, or change the options that withOptions passes in. This is logged once.",
+                    operation.name());
+        }
         CallerContext caller = isForEarlierCall ? CallerContext.NONE : workContext.saveCaller();
         OperationCall<T> call = new OperationCall<>(
                 owner,
@@ -59,6 +69,13 @@ record OperationSubmitter(
                 stepLock.time.now());
         call.callerContext = caller;
         return call;
+    }
+
+    void resolveStoredDependencies(List<OperationCall<?>> calls) {
+        if (calls.size() > 1 || !calls.get(0).dependencies.isEmpty()) {
+            Set<String> ids = calls.stream().map(call -> call.id).collect(Collectors.toSet());
+            calls.forEach(call -> storedDependencies.resolve(call, ids, refused -> reportRejection(call, refused)));
+        }
     }
 
     private Surrounding captureContext(String id, Operation<?> operation) {
@@ -76,6 +93,7 @@ record OperationSubmitter(
      * they join.
      */
     List<OperationHandle<?>> submit(List<OperationCall<?>> calls) {
+        resolveStoredDependencies(calls);
         OperationCall<?> outer = threads.current();
         List<OperationHandle<?>> handles = new ArrayList<>(calls);
         Admission admission = stepLock.runStep((now, effects) -> admitOrWait(calls, handles, outer, effects));
@@ -187,7 +205,8 @@ record OperationSubmitter(
             case UNKNOWN_DEPENDENCY ->
                 "it depends on " + rejection.path().get(1)
                         + ", which is unknown. Submit the dependency first, or submit both together with"
-                        + " submitAll; ids of finished operations are retained only for a limited time.";
+                        + " submitAll; ids of finished operations are retained only for a limited time."
+                        + " An operation on another instance counts if it is durable and has succeeded for the same tenant.";
             case SHUT_DOWN -> executor + " is shutting down.";
             case EVICTED -> "it was evicted by an operation with a higher priority.";
         };

@@ -54,6 +54,16 @@ class OperationTask {
     State state = State.WAITING;
     long sequence;
     int unmetDependencies;
+
+    /** The dependencies that the scheduler decides. Set before the task is admitted, like the next field. */
+    List<Dependency> dependencies;
+
+    /** Runs before the body, and throws if the journal does not satisfy the other dependencies. */
+    @Nullable
+    Runnable dependencyCheck;
+
+    /** Whether each attempt so far has ended with an exception of {@link Operation#noRollbackFor}. */
+    volatile boolean needsNoRollback;
     /** The operations that must finish first, including those that already have. */
     List<OperationTask> prerequisites = List.of();
     /** Operations that wait for this one. */
@@ -132,6 +142,7 @@ class OperationTask {
             long now) {
         this.operation = operation;
         this.id = id;
+        this.dependencies = operation.dependencies();
         this.key = key;
         this.options = options;
         this.boundToThread = boundToThread;
@@ -153,6 +164,12 @@ class OperationTask {
 
     boolean isOfSameTenant(OperationTask other) {
         return !callerContext.hasOtherTenantThan(other.callerContext.tenant());
+    }
+
+    /** Returns the only tenant that may depend on this operation, or null if all may. */
+    @Nullable
+    String owningTenant() {
+        return operation.interceptor() == null ? null : callerContext.tenant();
     }
 
     OperationRun requireRun() {

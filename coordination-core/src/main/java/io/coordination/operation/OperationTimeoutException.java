@@ -1,10 +1,12 @@
 package io.coordination.operation;
 
 import io.coordination.CoordinationException;
+import io.coordination.Internal;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when an operation times out. Its body may still be running; the rollback runs after the body has exited. */
-public final class OperationTimeoutException extends CoordinationException {
+public class OperationTimeoutException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
@@ -25,6 +27,15 @@ public final class OperationTimeoutException extends CoordinationException {
         this.id = id;
         this.elapsed = elapsed;
         this.phase = phase;
+    }
+
+    /** @hidden */
+    @Internal
+    protected OperationTimeoutException(OperationTimeoutException original, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.id = original.id;
+        this.elapsed = original.elapsed;
+        this.phase = original.phase;
     }
 
     static OperationTimeoutException queued(String name, String id, Duration waited) {

@@ -55,6 +55,10 @@ final class UserCodeInvocation {
             scope = enterContext(call);
             thrown = call.cancellation();
             if (thrown == null) {
+                if (call.dependencyCheck != null) {
+                    call.dependencyCheck.run();
+                    call.dependencyCheck = null;
+                }
                 result = runUnderLease();
             }
         } catch (Throwable failure) {

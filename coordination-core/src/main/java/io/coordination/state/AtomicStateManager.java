@@ -54,7 +54,7 @@ public interface AtomicStateManager<S, E> {
     List<TransitionRecord<S>> history();
 
     /**
-     * Notifies the listener of every subsequent change. If a shared state changes in the caller's transaction, the
+     * Notifies the listener of every subsequent change, until the subscription is closed. For a shared state, these are the changes that this instance makes for the same tenant, through any handle or by a timeout. If a shared state changes in the caller's transaction, the
      * listener is notified after the commit.
      */
     Subscription watch(StateListener<S> listener);

@@ -45,6 +45,7 @@ final class SharedState<S, E> {
     private final String machine;
     private final String key;
     private final @Nullable Lease lease;
+    final SharedWatchers watchers;
     private final @Nullable StateTimeouts<S, E> timeouts;
 
     /**
@@ -61,6 +62,7 @@ final class SharedState<S, E> {
 
     SharedState(
             Predicate<String> shouldReport,
+            SharedWatchers watchers,
             SharedStateStore store,
             StateDefinition<S, E> definition,
             String machine,
@@ -69,6 +71,7 @@ final class SharedState<S, E> {
             @Nullable StateTimeouts<S, E> timeouts) {
         this.shouldReport = shouldReport;
         this.store = store;
+        this.watchers = watchers;
         this.definition = definition;
         this.names = definition.stateNames();
         this.machine = machine;
@@ -80,7 +83,14 @@ final class SharedState<S, E> {
         this.marker = nonTransactionalStore == store || !definition.hasRecoveries()
                 ? null
                 : new SharedState<>(
-                        shouldReport, nonTransactionalStore, definition, machine + MARKER_SUFFIX, key, lease, null);
+                        shouldReport,
+                        watchers,
+                        nonTransactionalStore,
+                        definition,
+                        machine + MARKER_SUFFIX,
+                        key,
+                        lease,
+                        null);
     }
 
     String name() {

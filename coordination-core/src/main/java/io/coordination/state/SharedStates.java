@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * {@link TransitionStatus#CONFLICT}. A request with no actions, or only repeatable actions, is retried from the new
  * state.
  *
- * <p>{@link AtomicStateManager#state()} is the state after this instance's latest request. Other instances are not
+ * <p>{@link AtomicStateManager#state()} is the state after this handle's latest request. Other instances are not
  * notified of a change; send them a message if they need to know.
  *
  * <p>If the store fails in the caller's transaction, its exception is thrown and the actions are undone. Roll back and
@@ -35,6 +35,7 @@ public final class SharedStates {
     private final SharedStateStore store;
     private final StateTimers.Factory timers;
     private final Map<String, StateTimeouts<?, ?>> timeoutsByName = new ConcurrentHashMap<>();
+    private final SharedWatchers watchers = new SharedWatchers();
     private final ReentrantLock registrationLock = new ReentrantLock();
 
     /** The definitions of other instances that have already been reported. */
@@ -129,7 +130,7 @@ public final class SharedStates {
         }
         registerTimeouts(definition);
         return new SharedState<>(
-                warnings::once, store, definition, definition.name(), key, lease, timeoutsOf(definition));
+                warnings::once, watchers, store, definition, definition.name(), key, lease, timeoutsOf(definition));
     }
 
     private <S, E> StateMachine<S, E> load(StateDefinition<S, E> definition, SharedState<S, E> shared) {

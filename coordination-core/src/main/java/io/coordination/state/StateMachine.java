@@ -112,8 +112,19 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     @Override
     public Subscription watch(StateListener<S> listener) {
+        // The lock identifies this handle without keeping it in memory
+        Runnable unshare =
+                shared == null ? () -> {} : shared.watchers.add(entity(), lock, definition.states(), listener);
         updateListeners(list -> list.add(listener));
-        return () -> updateListeners(list -> list.remove(listener));
+        return () -> {
+            unshare.run();
+            updateListeners(list -> list.remove(listener));
+        };
+    }
+
+    private SharedWatchers.Entity entity() {
+        return new SharedWatchers.Entity(
+                definition.name(), key(), settings.workContext().saveCaller().tenant());
     }
 
     private void updateListeners(Consumer<List<StateListener<S>>> change) {
@@ -346,7 +357,18 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             return;
         }
         settings.observers().tell(observer -> observer.changed(this, transitionRecord));
-        for (StateListener<S> listener : listeners) {
+        notifyEach(listeners, before, latest);
+        if (shared != null && !shared.watchers.isEmpty()) {
+            try {
+                notifyEach(shared.watchers.ofOtherHandles(entity(), lock), before, latest);
+            } catch (RuntimeException unknownTenant) {
+                settings.observers().tell(observer -> observer.listenerFailed(this, unknownTenant));
+            }
+        }
+    }
+
+    private void notifyEach(List<StateListener<S>> recipients, VersionedState<S> before, VersionedState<S> latest) {
+        for (StateListener<S> listener : recipients) {
             try {
                 listener.onStateChange(before.state(), latest.state());
             } catch (RuntimeException | Error failure) {

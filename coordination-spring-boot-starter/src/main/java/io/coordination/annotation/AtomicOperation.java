@@ -108,6 +108,13 @@ public @interface AtomicOperation {
      */
     String rollback() default "";
 
+    /**
+     * {@return the exceptions, including their subclasses, with which the method says that it has left nothing to undo}
+     * Its rollback then does not run, also not after a crash. Nested operations that have succeeded are still undone,
+     * and its transaction is not affected. See {@link io.coordination.operation.Operation#noRollbackFor}.
+     */
+    Class<? extends Throwable>[] noRollbackFor() default {};
+
     /** {@return the priority; a single value, or empty for the default} */
     Priority[] priority() default {};
 

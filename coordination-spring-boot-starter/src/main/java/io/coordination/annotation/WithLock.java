@@ -14,9 +14,9 @@ import org.springframework.core.annotation.AliasFor;
  * Runs the annotated method under a lease on a named resource, so that only one caller executes it at a time.
  *
  * <pre>{@code
- * @WithLock(name = "seat", key = "#seat.id")
+ * @WithLock(name = "seat", key = "#seatId")
  * @Transactional
- * public Ticket reserve(Seat seat) { ... }
+ * public Ticket reserve(long seatId) { ... }
  * }</pre>
  *
  * <p>A lease can end while the method runs. In that case, its fencing token protects the data. Inside the method, the
@@ -74,6 +74,13 @@ public @interface WithLock {
      * key must not be null or blank, and a call must have at least one lock.
      */
     String key() default "";
+
+    /**
+     * {@return a SpEL expression over the arguments that says whether a call takes this lock, such as
+     * {@code #order.id != null}} It is evaluated once for each call, before the key. If it is false or null, the method
+     * runs without this lock. Its other annotations still apply.
+     */
+    String condition() default "";
 
     /** {@return how long the lease remains valid after the last successful renewal} */
     String lease() default "";

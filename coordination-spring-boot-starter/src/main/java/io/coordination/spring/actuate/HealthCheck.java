@@ -30,6 +30,7 @@ final class HealthCheck {
     static final String FAILURE_MESSAGE = "The coordination health check failed";
 
     private static final Resource PROBE = Resource.named("coordination-health");
+    private static final Duration PROBE_LEASE = Duration.ofSeconds(10);
     private static final int MAX_FINDINGS_PER_REMEDY = 3;
 
     /** @param status the code of a Spring Boot health status */
@@ -104,7 +105,8 @@ final class HealthCheck {
             // Without this probe, an idle instance would not notice that the store is available again
             var unused = diagnosis
                     .locks()
-                    .acquireAsync(PROBE, LockOptions.defaults().withWaitAtMost(Duration.ZERO))
+                    .acquireAsync(
+                            PROBE, LockOptions.defaults().withLease(PROBE_LEASE).withWaitAtMost(Duration.ZERO))
                     .thenAccept(Lease::close);
         }
     }

@@ -126,7 +126,11 @@ public final class LockReleaseEndpoint {
 
     private String describeHolder(Resource resource) {
         try {
-            locks.acquire(resource, LockOptions.defaults().withWaitAtMost(Duration.ZERO))
+            locks.acquire(
+                            resource,
+                            LockOptions.defaults()
+                                    .withLease(locks.optionsFor(resource).lease())
+                                    .withWaitAtMost(Duration.ZERO))
                     .close();
             return "The lock is not held.";
         } catch (LockNotAcquiredException e) {

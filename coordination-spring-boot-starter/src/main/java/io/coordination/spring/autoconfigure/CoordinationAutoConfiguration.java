@@ -29,6 +29,7 @@ import io.coordination.spring.internal.properties.ConfigurationAdvice;
 import io.coordination.spring.internal.properties.EnvironmentVariables;
 import io.coordination.spring.internal.properties.NamedSection;
 import io.coordination.spring.internal.properties.StrictBindHandlerAdvisor;
+import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.method.LockSettings;
 import io.coordination.store.StoreProvider;
@@ -109,16 +110,17 @@ public final class CoordinationAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnSetting(name = "coordination.store", havingValue = "auto")
+    @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
+    MissingStore coordinationMissingStore(CoordinationProperties properties) {
+        return new MissingStore(properties);
+    }
+
+    @Bean
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
     LocalLeaseStore coordinationLeaseStore(CoordinationProperties properties, TimeSource time) {
         Store configuredStore = properties.effectiveStore();
-        if (properties.store() == Store.AUTO) {
-            throw new InvalidConfigurationPropertyValueException(
-                    "coordination.store",
-                    "auto",
-                    "The application has neither a DataSource nor a RedisConnectionFactory for its locks. Add spring-boot-starter-jdbc or spring-boot-starter-data-redis. If there is only one instance, as in a test, set coordination.store=local."
-                            + mixedVersions());
-        }
+
         if (configuredStore == Store.JDBC || configuredStore == Store.REDIS) {
             throw new InvalidConfigurationPropertyValueException(
                     "coordination.store",
@@ -161,6 +163,8 @@ public final class CoordinationAutoConfiguration {
         LeaseStore store = findUniqueStore(stores);
         if (store instanceof LocalLeaseStore) {
             return new CoordinationNode(id, "local", "this JVM");
+        } else if (store instanceof MissingStore) {
+            return new CoordinationNode(id, MissingStore.NAME, "there is no database or Redis, so each use fails");
         } else if (store instanceof PeerLeaseStore) {
             return new CoordinationNode(id, "peers", "cluster " + localInstance.cluster());
         }

@@ -3,6 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.channel.Channel;
 import io.coordination.channel.PeerChannel;
 import io.coordination.discovery.Discovery;
+import io.coordination.jdbc.internal.connection.SetupException;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.runtime.Workers;
@@ -24,7 +25,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -50,7 +50,7 @@ public final class CoordinationDiscoveryAutoConfiguration {
             StoreProvider provider, CoordinationProperties properties, Environment environment) {
         return provider.discovery(ClusterName.of(properties, environment))
                 .orElseThrow(
-                        () -> new InvalidConfigurationPropertyValueException(
+                        () -> new SetupException(
                                 "coordination.peers.enabled",
                                 true,
                                 "The store " + provider.name()

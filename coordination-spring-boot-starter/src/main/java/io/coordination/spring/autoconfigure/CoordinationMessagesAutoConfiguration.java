@@ -13,6 +13,7 @@ import io.coordination.channel.Channel;
 import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.OutboxTable;
+import io.coordination.jdbc.internal.connection.SetupException;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
@@ -22,6 +23,7 @@ import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.message.MessageRuntime;
+import io.coordination.spring.internal.message.ReactivePublisher;
 import io.coordination.spring.internal.message.StoredTopics;
 import io.coordination.spring.internal.properties.TopicSettings;
 import io.coordination.spring.internal.store.DataSources;
@@ -30,6 +32,7 @@ import io.coordination.spring.internal.store.SingleDataSourceCondition;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.message.JsonPayloadCodec;
 import io.coordination.spring.message.PlainPayloadCodec;
+import io.coordination.spring.message.ReactiveMessages;
 import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import java.util.Map;
@@ -49,6 +52,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
@@ -154,7 +158,7 @@ public final class CoordinationMessagesAutoConfiguration {
 
     private static InvalidConfigurationPropertyValueException missingDatabaseException(
             Map<String, Publishing> publishing) {
-        return new InvalidConfigurationPropertyValueException(
+        return new SetupException(
                 TOPICS_PROPERTY,
                 publishing,
                 "Durable messages are written to the application's database, but there is no"
@@ -167,7 +171,7 @@ public final class CoordinationMessagesAutoConfiguration {
     private static void requireAutoConfiguredSynchronizer(
             Map<String, Publishing> publishing, ApplicationContext context) {
         if (!publishing.isEmpty() && !context.containsBean(SYNCHRONIZER_BEAN_NAME)) {
-            throw new InvalidConfigurationPropertyValueException(
+            throw new SetupException(
                     TOPICS_PROPERTY,
                     publishing,
                     "The application defines its own CrossInstanceSynchronizer, which does not see the"
@@ -198,6 +202,18 @@ public final class CoordinationMessagesAutoConfiguration {
                             new OutboxTable(databases.jdbc.outboxTable(), databases.application),
                             instance.cluster()),
                     instance.time());
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = {"reactor.core.publisher.Mono", "org.springframework.transaction.ReactiveTransaction"})
+    static class Reactive {
+
+        @Bean
+        @Lazy
+        @ConditionalOnMissingBean
+        ReactiveMessages coordinationReactiveMessages(CrossInstanceSynchronizer messages, MessageRuntime runtime) {
+            return new ReactivePublisher(messages, runtime);
         }
     }
 

@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.SpringTransactions;
 import io.coordination.jdbc.internal.connection.PoolState;
+import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationExecutorBuilder;
@@ -10,6 +11,7 @@ import io.coordination.operation.OperationSurroundings;
 import io.coordination.spring.actuate.OperationHistory;
 import io.coordination.spring.actuate.OperationTotals;
 import io.coordination.spring.actuate.OperationsView;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.metrics.ObservedOperations;
 import io.coordination.spring.metrics.OperationObservationConvention;
 import io.coordination.spring.metrics.TurnTimes;
@@ -20,6 +22,7 @@ import io.coordination.time.TimeSource;
 import io.coordination.work.internal.WorkContext;
 import io.micrometer.context.ContextSnapshotFactory;
 import io.micrometer.observation.ObservationRegistry;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -45,6 +48,7 @@ public final class CoordinationOperationsAutoConfiguration {
             ObjectProvider<OperationObserver> observers,
             ObjectProvider<OperationSurroundings> surroundings,
             WorkContext workContext,
+            BeanFactory beans,
             Environment environment) {
         OperationExecutorBuilder builder = properties
                 .operations()
@@ -56,6 +60,11 @@ public final class CoordinationOperationsAutoConfiguration {
         CommonConfiguration.createVirtualThreadExecutor("coordination-operations-", environment)
                 .ifPresent(virtual -> builder.workers(virtual).callbacks(virtual));
         locks.ifUnique(builder::locks);
+        UsedBeans used = UsedBeans.of(beans);
+        builder.storedSuccesses(() -> {
+            DurableOperations durable = used.find(DurableOperations.class);
+            return durable == null ? null : durable.storedSuccesses();
+        });
         observers.orderedStream().forEach(builder::observer);
         return builder.build();
     }

@@ -9,6 +9,7 @@ import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcOutbox;
+import io.coordination.jdbc.internal.connection.SetupException;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Workers;
@@ -36,7 +37,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
@@ -139,7 +139,7 @@ public final class DurableTopicsAutoConfiguration {
             CoordinationProperties properties,
             ListableBeanFactory beans) {
         if (tableProblem != null && properties.jdbc().requireTables()) {
-            throw new InvalidConfigurationPropertyValueException(
+            throw new SetupException(
                     "coordination.jdbc.outbox-table",
                     properties.jdbc().outboxTable(),
                     "Durable topics need their tables. " + tableProblem);
@@ -149,7 +149,7 @@ public final class DurableTopicsAutoConfiguration {
                 && (properties.strictTypes()
                         || properties.jdbc().requireTables()
                         || beans.getBeanNamesForType(ContextPropagator.class, true, false).length > 0)) {
-            throw new InvalidConfigurationPropertyValueException(
+            throw new SetupException(
                     "coordination.jdbc.outbox-table",
                     properties.jdbc().outboxTable(),
                     "Strict types, required tables and a ContextPropagator need the headers of durable messages. "

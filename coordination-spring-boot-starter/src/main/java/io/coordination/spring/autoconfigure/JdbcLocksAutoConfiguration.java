@@ -16,8 +16,10 @@ import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.job.JobStore;
+import io.coordination.job.LocalJobStore;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
+import io.coordination.lock.LocalLeaseStore;
 import io.coordination.lock.PolledLeaseStore;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.internal.fence.FenceRuntime;
@@ -30,11 +32,14 @@ import io.coordination.spring.internal.lock.LockConnections;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.store.BeanStoreProvider;
 import io.coordination.spring.internal.store.DataSources;
+import io.coordination.spring.internal.store.LocalStoreProvider;
 import io.coordination.spring.internal.store.PoolAddress;
 import io.coordination.spring.internal.store.TableInitializerBean;
 import io.coordination.spring.job.FallbackJobStore;
 import io.coordination.store.StoreProvider;
+import io.coordination.time.TimeSource;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -54,6 +59,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -103,7 +109,13 @@ public final class JdbcLocksAutoConfiguration {
     }
 
     @Bean(BeanStoreProvider.BEAN_NAME)
-    StoreProvider coordinationStoreProvider(DataSources databases, ConfigurableListableBeanFactory beans) {
+    StoreProvider coordinationStoreProvider(
+            DataSources databases, ConfigurableListableBeanFactory beans, TimeSource time) {
+        databases.warnIfStoreIsPrivate();
+        if (databases.selectsLocalStore()) {
+            return new LocalStoreProvider(
+                    new LocalLeaseStore(time), new LocalJobStore(JobsAutoConfiguration.TIME_SOURCE));
+        }
         return new BeanStoreProvider<>(
                 "jdbc",
                 "table " + databases.jdbc.lockTable(),
@@ -134,14 +146,7 @@ public final class JdbcLocksAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
-    LockConnections coordinationLockConnections(DataSources databases, BeanFactory beans, Environment environment) {
-        if (ConditionalOnSetting.OnSettingCondition.valueOf("coordination.store", environment)
-                        .equals("auto")
-                && PoolAddress.hasEmbeddedUrl(databases.lockDataSource())) {
-            LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class)
-                    .warn(
-                            "Coordination is limited to this JVM, because the application's database is in memory. If there are several instances, use a shared database, or set coordination.store=redis. If there is only one, set coordination.store=jdbc to suppress this warning.");
-        }
+    LockConnections coordinationLockConnections(DataSources databases, BeanFactory beans) {
         if (!beans.containsBean(DataSources.LOCK_TABLE_BEAN)) {
             databases.createTables(Feature.LOCK, databases.lockDataSource());
         }
@@ -162,6 +167,7 @@ public final class JdbcLocksAutoConfiguration {
     }
 
     @Bean
+    @Lazy
     @DependsOnDatabaseInitialization
     JdbcLeaseStore coordinationJdbcLeaseStore(
             DataSources databases,
@@ -188,6 +194,7 @@ public final class JdbcLocksAutoConfiguration {
     }
 
     @Bean(destroyMethod = "close")
+    @Lazy
     PolledLeaseStore coordinationPolledLeaseStore(JdbcLeaseStore store, JdbcWakeUps wakeUps, LocalInstance instance) {
         return new PolledLeaseStore(
                 store,
@@ -217,6 +224,7 @@ public final class JdbcLocksAutoConfiguration {
     }
 
     @Bean
+    @Lazy
     @DependsOn("coordinationJdbcLeaseStore")
     @ConditionalOnMissingBean(Channel.class)
     @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
@@ -244,12 +252,16 @@ public final class JdbcLocksAutoConfiguration {
     }
 
     @Bean
+    @Nullable
     JdbcLockRuntime coordinationJdbcLockRuntime(
+            DataSources databases,
             LockConnections connections,
-            JdbcLeaseStore store,
+            ObjectProvider<JdbcLeaseStore> store,
             JdbcWakeUps wakeUps,
             ObjectProvider<DistributedLockManager> locks,
             LocalInstance instance) {
-        return new JdbcLockRuntime(connections, store, wakeUps, locks, instance);
+        return databases.selectsLocalStore()
+                ? null
+                : new JdbcLockRuntime(connections, store.getObject(), wakeUps, locks, instance);
     }
 }

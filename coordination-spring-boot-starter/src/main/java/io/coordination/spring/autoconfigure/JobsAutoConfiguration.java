@@ -20,6 +20,7 @@ import io.coordination.spring.internal.job.JobThreads;
 import io.coordination.spring.internal.job.LostTickSpans;
 import io.coordination.spring.internal.job.ProgrammaticJobs;
 import io.coordination.spring.internal.link.LocalInstance;
+import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.job.JobAdvicePostProcessor;
 import io.coordination.spring.job.JobFinder;
 import io.coordination.spring.job.JobTaskScheduler;
@@ -80,6 +81,9 @@ public final class JobsAutoConfiguration {
     }
 
     private static JobStore createInMemoryStore(CoordinationNode node) {
+        if (node.store().equals(MissingStore.NAME)) {
+            throw MissingStore.failure("A job");
+        }
         if (node.store().equals("local")) {
             return new LocalJobStore(TIME_SOURCE);
         }

@@ -29,10 +29,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param stallThreshold Time after which queued operations that make no progress are reported.
  * @param priority Default priority of an operation.
  * @param timeout Maximum time the body of an operation may take, measured from the time at which it gets an execution
- *     slot. Must not be 0 or exceed 365 days.
- * @param queueTimeout Maximum time an operation may wait for its turn. Must not be 0. Unlimited with the
+ *     slot. Must not be 0 or exceed 365 days, which none stands for.
+ * @param queueTimeout Maximum time an operation may wait for its turn, or none. Must not be 0. Unlimited with the
  *     defaults v1.
- * @param deadline Maximum time from the submission of an operation to the end of its body. Must not be 0. Unlimited by
+ * @param deadline Maximum time from the submission of an operation to the end of its body, or none. Must not be 0. Unlimited by
  *     default.
  * @param interrupt Whether cancellation interrupts the body.
  * @param cancelGrace How long a cancelled body may keep running before it is considered abandoned.

@@ -4,13 +4,15 @@ import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurati
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.web.ReactiveRefusals;
 import io.coordination.spring.internal.web.ServletRefusals;
+import io.coordination.spring.internal.web.TranslatingHandlerAdapter;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Auto-configuration that answers refused web requests with status 409 or 503. Enabled by {@code coordination.problem-details}. */
+/** Auto-configuration that answers refused web requests with status 409, 422 or 503. Enabled by {@code coordination.problem-details}. */
 @AutoConfiguration(
         beforeName = {BootAutoConfigurationNames.WEBFLUX_ERRORS_3, BootAutoConfigurationNames.WEBFLUX_ERRORS_4})
 @ConditionalOnWebApplication
@@ -23,8 +25,8 @@ public final class ProblemDetailsAutoConfiguration {
     static class Servlet {
 
         @Bean
-        ServletRefusals coordinationRefusals() {
-            return new ServletRefusals();
+        ServletRefusals coordinationRefusals(ConfigurableListableBeanFactory beans) {
+            return new ServletRefusals(beans);
         }
     }
 
@@ -35,6 +37,11 @@ public final class ProblemDetailsAutoConfiguration {
         @Bean
         ReactiveRefusals coordinationRefusals() {
             return new ReactiveRefusals();
+        }
+
+        @Bean
+        TranslatingHandlerAdapter coordinationHandlerAdapter(ConfigurableListableBeanFactory beans) {
+            return new TranslatingHandlerAdapter(beans);
         }
     }
 }

@@ -1,10 +1,14 @@
 package io.coordination.spring.fresh;
 
 import io.coordination.spring.internal.fence.FenceRuntime;
+import io.coordination.spring.internal.jpa.DetachedArguments;
 import io.coordination.spring.internal.jpa.MyBatisCacheClearer;
 import io.coordination.spring.internal.jpa.PersistenceContextRefresher;
+import io.coordination.spring.internal.jpa.SecondLevelCacheBypass;
 import io.coordination.spring.internal.jpa.StaleReadWarnings;
 import io.coordination.spring.internal.jpa.TransactionSnapshotChecker;
+import jakarta.persistence.EntityManagerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -38,6 +42,21 @@ public final class FreshDataAutoConfiguration {
             FenceRuntime fences = fencing.getIfUnique();
             return new PersistenceContextRefresher(
                     snapshots.warnings, snapshots, fences == null ? connection -> {} : fences::beforeRead);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = {"org.hibernate.Session", "org.springframework.orm.jpa.EntityManagerHolder"})
+    static class Hibernate {
+
+        @Bean
+        SecondLevelCacheBypass coordinationSecondLevelCacheBypass(ListableBeanFactory beans) {
+            return new SecondLevelCacheBypass(beans);
+        }
+
+        @Bean
+        DetachedArguments coordinationDetachedArguments(ObjectProvider<EntityManagerFactory> factories) {
+            return new DetachedArguments(factories);
         }
     }
 

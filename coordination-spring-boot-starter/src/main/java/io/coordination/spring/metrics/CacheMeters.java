@@ -12,7 +12,10 @@ final class CacheMeters {
 
     static void bind(CoordinatedCaches caches, MeterRegistry registry) {
         caches.onCounts((name, counts) -> {
-            Meters meters = new Meters(registry, "coordination.cache.").with("cache", name);
+            // Spring Boot's cache meters have both tags, and tools expect them
+            Meters meters = new Meters(registry, "coordination.cache.")
+                    .with("cache", name)
+                    .with("name", name);
             String evictions = "Evicted keys and clears exchanged with other instances";
             meters.with("direction", "sent").counter("evictions", evictions, counts.sent, LongAdder::sum);
             meters.with("direction", "received").counter("evictions", evictions, counts.received, LongAdder::sum);

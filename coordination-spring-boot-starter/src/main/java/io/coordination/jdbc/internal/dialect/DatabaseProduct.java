@@ -54,6 +54,15 @@ public enum DatabaseProduct {
         return url.startsWith("jdbc:h2:mem:");
     }
 
+    /** Whether the URL names an H2, in memory or in a file, that no other process can open. */
+    public static boolean isPrivate(String url) {
+        return url.matches("(?is)jdbc:(\\w+:)?h2:(?!tcp:|ssl:|.*;AUTO_SERVER=TRUE).*");
+    }
+
+    public static boolean isUnsupportedInMemory(String url) {
+        return url.matches("(?is)jdbc:(\\w+:)?(hsqldb:mem:|derby:memory:|sqlite:.*(:memory:|mode=memory)).*");
+    }
+
     /** Returns the name in JDBC URLs and in the paths of the scripts. */
     public String id() {
         return productName.toLowerCase(Locale.ROOT);

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.dialect;
 
+import io.coordination.jdbc.internal.connection.SetupException;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -29,7 +30,7 @@ public record JdbcAddress(
 
     /** Returns an exception that fails startup. It does not include the URL, which may contain a password. */
     public static InvalidConfigurationPropertyValueException configurationError(String reason) {
-        return new InvalidConfigurationPropertyValueException("coordination.store", "jdbc", reason);
+        return new SetupException("coordination.store", "jdbc", reason);
     }
 
     /** Returns an unpooled data source, because the lock store manages its few connections itself. */

@@ -86,7 +86,8 @@ public record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     public void write(List<Change> changes) {
-        tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+        boolean endsRollback = changes.stream().anyMatch(change -> change.kind() == Change.Kind.UNDONE);
+        tables.runInTransaction(Purpose.OTHER, endsRollback ? Commit.DURABLE : Commit.MAY_BE_LOST, statements -> {
             Dialect dialect = statements.dialect;
             String closeAssignments =
                     "state = 'CLOSED', owner = '', problem = '', arguments = '', due_at = " + dialect.now() + " + ?";

@@ -3,6 +3,7 @@ package io.coordination.jdbc.internal.schema;
 import io.coordination.jdbc.TableScript;
 import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.SetupException;
 import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
@@ -113,11 +114,10 @@ public final class TableInitializer implements AutoCloseable {
                 check.run();
             }
         } catch (IllegalStateException unusable) {
-            throw new InvalidConfigurationPropertyValueException(
-                    tables.feature().property, tables.name(), String.valueOf(unusable.getMessage()));
+            throw new SetupException(tables.feature().property, tables.name(), String.valueOf(unusable.getMessage()));
         } catch (SQLException | DataAccessException unavailable) {
             if (SqlErrors.isRejected(unavailable)) {
-                throw new InvalidConfigurationPropertyValueException(
+                throw new SetupException(
                         tables.feature().property,
                         tables.name(),
                         "The database rejects a statement on this table: " + SqlErrors.sqlCause(unavailable));
@@ -245,7 +245,7 @@ public final class TableInitializer implements AutoCloseable {
         try {
             database.run(jdbc -> jdbc.dialect().requireLockSupport(jdbc));
         } catch (IllegalStateException unsupported) {
-            return new InvalidConfigurationPropertyValueException(
+            return new SetupException(
                     PROPERTY,
                     "always",
                     "The script for the table " + tables.name() + " needs " + DatabaseProduct.NAMES

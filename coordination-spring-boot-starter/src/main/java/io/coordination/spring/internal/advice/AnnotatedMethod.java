@@ -1,6 +1,7 @@
 package io.coordination.spring.internal.advice;
 
 import io.coordination.annotation.AtomicOperation;
+import io.coordination.spring.internal.annotation.CallExpression;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.election.LeaderMethod;
 import io.coordination.spring.internal.job.JobMethod;
@@ -17,7 +18,11 @@ import io.coordination.spring.internal.operation.OperationGraph;
 import io.coordination.spring.internal.operation.OperationMethod;
 import io.coordination.spring.internal.operation.RollbackMethod;
 import java.lang.reflect.Method;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -39,6 +44,37 @@ public record AnnotatedMethod(
         return lock == null ? List.of() : lock.declaredLocks();
     }
 
+    /** Returns a call that treats the method as if it had only the locks whose conditions are true. */
+    MethodCall applyConditions(Function<AnnotatedMethod, MethodCall> toCall) {
+        List<DeclaredLock> all = declaredLocks();
+        if (all.stream().allMatch(declared -> declared.condition() == null)) {
+            return toCall.apply(this);
+        }
+        Map<BitSet, MethodCall> calls = new ConcurrentHashMap<>();
+        return invocation -> {
+            BitSet applying = new BitSet();
+            for (int i = 0; i < all.size(); i++) {
+                CallExpression condition = all.get(i).condition();
+                applying.set(i, condition == null || condition.isTrue(invocation));
+            }
+            MethodCall call = calls.get(applying);
+            if (call == null) {
+                call = toCall.apply(
+                        withLocks(applying.stream().mapToObj(all::get).toList()));
+                calls.put(applying, call);
+            }
+            return call.run(invocation);
+        };
+    }
+
+    private AnnotatedMethod withLocks(List<DeclaredLock> locks) {
+        LockedMethod remaining = lock == null || locks.isEmpty()
+                ? null
+                : new LockedMethod(lock.method(), locks, lock.returnType(), lock.lockManager());
+        return new AnnotatedMethod(
+                remaining, operation == null ? null : operation.withLock(remaining), leader, job, declaration);
+    }
+
     boolean isFenced() {
         return declaredLocks().stream().anyMatch(declared -> declared.options().fenced());
     }
@@ -47,16 +83,18 @@ public record AnnotatedMethod(
         AtomicOperation annotation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
         return new SelfInvocations.Annotations(
                 declaredLocks().stream()
-                        .map(declared -> declared.name() + "\n"
-                                + (declared.key() == null
-                                        ? ""
-                                        : declared.key().expression().toStringAST()))
+                        .map(declared ->
+                                declared.name() + "\n" + textOf(declared.key()) + "\n" + textOf(declared.condition()))
                         .collect(Collectors.toSet()),
                 leader == null ? null : leader.group(),
                 operation != null,
                 annotation == null
                         ? List.of()
                         : new RollbackMethod.Finder(annotation.rollback(), method, targetClass).candidates());
+    }
+
+    private static String textOf(@Nullable CallExpression attribute) {
+        return attribute == null ? "" : attribute.expression().toStringAST();
     }
 
     /** Chooses how to run calls, based on the annotations and the method's return type. */

@@ -78,7 +78,10 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
     private static void registerAttributes(AnnotationAttributes attributes, ReflectionHints hints) {
         Method method = attributes.method();
         Class<?> type = attributes.targetClass();
-        DeclaredLock.findAnnotations(method).forEach(lock -> registerExpression(lock.key(), attributes, hints));
+        DeclaredLock.findAnnotations(method).forEach(lock -> {
+            registerExpression(lock.key(), attributes, hints);
+            registerExpression(lock.condition(), attributes, hints);
+        });
         AtomicOperation operation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
         if (operation != null) {
             new RollbackMethod.Finder(operation.rollback(), method, type)

@@ -9,6 +9,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
 import io.coordination.spring.internal.annotation.AnnotationIndex;
+import io.coordination.spring.internal.annotation.ArgumentCheck;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.annotation.MethodNames;
 import io.coordination.spring.internal.annotation.Mocks;
@@ -129,10 +130,14 @@ public final class AnnotatedMethods implements JobFinder {
                     problems.stream().map(problem -> location + ": " + problem).toList());
         }
         declareUnfencedLocks(annotated);
+        return annotated.applyConditions(applying -> toCall(applying, method, targetClass));
+    }
+
+    private MethodCall toCall(AnnotatedMethod annotated, Method method, Class<?> targetClass) {
         if (Signatures.isCoroutine(method)) {
             return CoroutineCall.of(method, annotated);
         }
-        MethodCall call = warnIfOnlyLocked(annotated, annotated.call(transaction));
+        MethodCall call = warnIfOnlyLocked(annotated, checkArguments(annotated.lock(), annotated.call(transaction)));
         Supplier<Runnable> aroundCall = annotated.isFenced() || annotated.leader() != null
                 ? fencing.get().aroundCalls(method, targetClass)
                 : null;
@@ -146,6 +151,13 @@ public final class AnnotatedMethods implements JobFinder {
                         afterCall.run();
                     }
                 };
+    }
+
+    private MethodCall checkArguments(@Nullable LockedMethod lock, MethodCall call) {
+        ArgumentCheck check = beans.getBeanProvider(ArgumentCheck.class).getIfUnique();
+        return lock == null || check == null || lock.returnType().isPublisher()
+                ? call
+                : check.around(lock.method(), call);
     }
 
     /** A lock with permits, or one that holds each key for a minimum time, is not meant to be a job. */

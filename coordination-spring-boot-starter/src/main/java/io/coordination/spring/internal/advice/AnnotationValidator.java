@@ -1,10 +1,13 @@
 package io.coordination.spring.internal.advice;
 
 import io.coordination.annotation.CausalListener;
+import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.WhenBusy;
+import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.internal.annotation.AnnotatedBean;
+import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.annotation.MethodNames;
 import io.coordination.spring.internal.annotation.Signatures;
 import io.coordination.spring.internal.lifecycle.StartGate;
@@ -15,6 +18,7 @@ import io.coordination.spring.internal.lock.PermitCountValidator;
 import io.coordination.spring.internal.message.ListenerMethods;
 import io.coordination.spring.internal.operation.DurableMethod;
 import io.coordination.spring.internal.operation.OperationGraph;
+import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.method.InvalidAnnotationException;
 import io.coordination.spring.method.LockNameListener;
@@ -143,6 +147,11 @@ public final class AnnotationValidator {
         for (Method method : bean.methods()) {
             String location = "bean \"" + beanName + "\", " + MethodNames.describe(method, type);
             List<String> methodProblems = new ArrayList<>();
+            if (MissingStore.isIn(beans)
+                    && AnnotationIndex.isPresent(
+                            method, List.of(WithLock.class, LeaderOnly.class, CausalListener.class))) {
+                throw MissingStore.failure(MethodNames.describe(method, type));
+            }
             if (AnnotatedMethods.isIntercepted(method)) {
                 String violation = new InterceptionRules(beans).findProblem(method, bean);
                 if (violation != null) {

@@ -22,7 +22,7 @@ final class SelfInvocations {
     /**
      * The locks, leader group and operation that the proxy applies to a call of a method.
      *
-     * @param locks each lock as its name and the text of its key expression
+     * @param locks each lock as three lines: its name, its key expression and its condition
      * @param leaderGroup null without {@code @LeaderOnly}
      * @param rollbacks the methods that may run under the same locks, to undo the call
      */
@@ -37,7 +37,9 @@ final class SelfInvocations {
             if (isOperation) {
                 return "it does not run as an operation and is not rolled back";
             }
-            if (!caller.locks.containsAll(locks)) {
+            if (!locks.stream()
+                    .allMatch(lock -> caller.locks.contains(lock)
+                            || caller.locks.contains(lock.substring(0, lock.lastIndexOf('\n') + 1)))) {
                 return "it takes no lock";
             }
             return leaderGroup == null || leaderGroup.equals(caller.leaderGroup)

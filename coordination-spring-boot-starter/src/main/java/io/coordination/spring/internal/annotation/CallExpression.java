@@ -11,6 +11,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.NativeDetector;
+import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.expression.EvaluationContext;
@@ -82,6 +83,17 @@ public record CallExpression(
         return convertToString(expression.getValue(contextFactory.apply(invocation)));
     }
 
+    /** Evaluates a condition. As in Spring's cache annotations, null counts as false. */
+    public boolean isTrue(MethodInvocation invocation) {
+        Object value = expression.getValue(contextFactory.apply(invocation));
+        try {
+            return Boolean.TRUE.equals(
+                    DefaultConversionService.getSharedInstance().convert(value, Boolean.class));
+        } catch (ConversionException notBoolean) {
+            throw source.invalidValueException("is neither true nor false", "Write a comparison, such as #id != null.");
+        }
+    }
+
     /** Evaluates an expression that yields any number of values, and returns them as strings. */
     public List<String> evaluateAll(MethodInvocation invocation) {
         Object value = expression.getValue(contextFactory.apply(invocation));
@@ -124,7 +136,7 @@ public record CallExpression(
         }
         Object value = ObjectUtils.unwrapOptional(result);
         if (value == null) {
-            throw source.invalidValueException("is null");
+            throw source.nullValueException();
         }
         Class<?> type = value.getClass();
         if (type.isArray() || value instanceof Collection || value instanceof Map) {

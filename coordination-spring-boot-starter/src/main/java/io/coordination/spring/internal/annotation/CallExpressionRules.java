@@ -62,7 +62,9 @@ final class CallExpressionRules {
     void check(SpelExpression expression, List<String> problems) {
         SpelNode root = expression.getAST();
         visit(root, true);
-        if (violations.isEmpty() && !hasReference && !(root instanceof Literal)) {
+        // A condition may depend on properties alone
+        boolean mayBeConstant = root instanceof Literal || source.attribute().equals(ExpressionText.CONDITION);
+        if (violations.isEmpty() && !hasReference && !mayBeConstant) {
             violations.add("evaluates to the same value for every call: it is SpEL, not text");
         }
         unresolvedMembers.forEach(problem -> problems.add(source + " " + problem + "."));

@@ -9,6 +9,8 @@ import java.lang.reflect.Method;
  */
 public record ExpressionText(String attribute, String owner, String text, Method method) {
 
+    public static final String CONDITION = "condition";
+
     /**
      * Creates the exception that fails a call whose expression has an invalid value. Falling back to one shared value
      * for all such calls would be slow, or would hide a mistake.
@@ -17,12 +19,22 @@ public record ExpressionText(String attribute, String owner, String text, Method
         return invalidValueException(problem, "It must be a value that distinguishes calls, such as an id.");
     }
 
-    public IllegalArgumentException emptyCollectionException() {
-        return invalidValueException(
-                "has no elements", "A call must have at least one lock. Skip the call if there is nothing to lock.");
+    IllegalArgumentException nullValueException() {
+        return owner.startsWith("lock ")
+                ? invalidValueException(
+                        "is null",
+                        "It must be a value that distinguishes calls, such as an id. If such a call needs no lock, add condition = \""
+                                + text + " != null\".")
+                : invalidValueException("is null");
     }
 
-    private IllegalArgumentException invalidValueException(String problem, String remedy) {
+    public IllegalArgumentException emptyCollectionException() {
+        return invalidValueException(
+                "has no elements",
+                "A call must have at least one lock. Skip the call if there is nothing to lock, or add a condition.");
+    }
+
+    IllegalArgumentException invalidValueException(String problem, String remedy) {
         return new IllegalArgumentException("The " + attribute + " \"" + text + "\" of the " + owner + " " + problem
                 + " for this call of " + MethodNames.describe(method) + ". " + remedy);
     }

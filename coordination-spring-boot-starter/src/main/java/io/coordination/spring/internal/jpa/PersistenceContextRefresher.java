@@ -53,7 +53,7 @@ public final class PersistenceContextRefresher implements LockedWorkListener {
     }
 
     /** Returns a copy, because entity listeners may bind more resources. */
-    private static List<Object> sessions() {
+    static List<Object> sessions() {
         Map<Object, Object> resources = TransactionSynchronizationManager.getResourceMap();
         return resources.isEmpty()
                 ? List.of()

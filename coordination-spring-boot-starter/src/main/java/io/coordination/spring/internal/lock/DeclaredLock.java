@@ -9,6 +9,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
 import io.coordination.spring.internal.annotation.CallExpression;
+import io.coordination.spring.internal.annotation.ExpressionText;
 import io.coordination.spring.internal.annotation.MethodNames;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.method.LockSettings;
@@ -28,6 +29,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  * One {@code @WithLock} annotation of a method, merged with the settings for its name.
  *
  * @param key the key expression, or null if the name identifies a single lock
+ * @param condition null if every call takes the lock
  * @param isSchedulerLock whether the annotation is a {@code @SchedulerLock}
  * @param requiresFencing whether fencing is set for this lock, rather than for all locks
  * @param jobLimits the limits of a run, if the method is a job
@@ -36,6 +38,7 @@ public record DeclaredLock(
         String name,
         boolean hasDefaultName,
         @Nullable CallExpression key,
+        @Nullable CallExpression condition,
         LockOptions options,
         WhenBusy whenBusy,
         OnStoreFailure onStoreFailure,
@@ -106,7 +109,12 @@ public record DeclaredLock(
                 name,
                 hasDefaultName,
                 key,
-                options,
+                CallExpression.read(
+                        ExpressionText.CONDITION, "lock \"" + name + "\"", annotation.condition(), attributes),
+                // The manager would prefer these retries to a configured wait, which here takes precedence
+                options.waitAtMost() != null && annotated.maxRetries() != null
+                        ? options.withMaxRetries(LockOptions.defaults().maxRetries())
+                        : options,
                 Objects.requireNonNullElse(settings.whenBusy(), WhenBusy.FAIL),
                 Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL),
                 isSchedulerLock,

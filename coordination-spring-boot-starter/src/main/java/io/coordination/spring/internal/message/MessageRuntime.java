@@ -6,7 +6,6 @@ import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Publishing;
 import io.coordination.causal.Subscriber;
-import io.coordination.causal.SubscriberOptions;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Channel;
@@ -23,6 +22,7 @@ import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.properties.TopicSettings;
 import io.coordination.spring.internal.store.MissingDataSourceAnalyzer;
+import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.method.SubscriberRegistry;
 import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
@@ -40,6 +40,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -76,10 +77,12 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     private final ApplicationContext beans;
     private final SubscriberTypes types;
     private final SingletonSupplier<TopicSettings> topics;
+    private final SubscriberDefaults defaults;
     private final List<Subscriber<?>> subscribers = new CopyOnWriteArrayList<>();
     private final Queue<Subscriber<?>> unsubscribed = new ConcurrentLinkedQueue<>();
     private volatile Consumer<String> durableTopicSetup = topic -> {};
     private volatile @Nullable CrossInstanceSynchronizer startedSynchronizer;
+    private volatile BiConsumer<String, Object> payloadCheck = (topic, payload) -> {};
     private volatile boolean startsOnFirstUse;
     private volatile CompletableFuture<Boolean> joined = CompletableFuture.completedFuture(true);
 
@@ -96,6 +99,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         this.beans = context;
         this.types = new SubscriberTypes(context.getBeanProvider(PayloadCodec.class)::getIfUnique, policy);
         this.topics = SingletonSupplier.of(() -> new TopicSettings(settings, context.getEnvironment()));
+        this.defaults = new SubscriberDefaults(settings.attempts(), topics::obtain);
         // A bean may publish before the listeners have been registered
         if (context.containsBeanDefinition("coordinationDurableTopics")) {
             durableTopics.addAll(findOnceTopics(context.getBeanFactory(), context.getEnvironment()));
@@ -141,7 +145,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         for (Subscriber<?> next = unsubscribed.poll(); next != null; next = unsubscribed.poll()) {
             warnIfNodeIdIsRandom(next);
             try {
-                synchronizer.subscribe(topics.obtain().configure(next));
+                synchronizer.subscribe(next.withOptions(topics.obtain().configure(next.topic(), next.options())));
             } catch (RuntimeException failure) {
                 if (startedSynchronizer == null) {
                     // The start is repeated
@@ -260,14 +264,27 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
      */
     public CrossInstanceSynchronizer build(
             SynchronizerBuilder builder, UnaryOperator<CrossInstanceSynchronizer> decorator) {
-        if (links.isOpenAtStartup()) {
-            return decorator.apply(builder.build());
-        }
-        startsOnFirstUse = true;
-        return new OnDemandSynchronizer(
-                decorator.apply(builder.startFailure(links::failure).build()),
-                links,
-                () -> startedSynchronizer == null || !joined.isDone());
+        payloadCheck = builder::requirePublishable;
+        startsOnFirstUse = !links.isOpenAtStartup();
+        return new ConfiguredSynchronizer(
+                startsOnFirstUse
+                        ? new OnDemandSynchronizer(
+                                decorator.apply(
+                                        builder.startFailure(links::failure).build()),
+                                links,
+                                () -> startedSynchronizer == null || !joined.isDone())
+                        : decorator.apply(builder.build()),
+                defaults,
+                subscriber -> subscribers.stream().map(Subscriber::name).anyMatch(subscriber.name()::equals),
+                MissingStore.isIn(beans)
+                        ? () -> {
+                            throw MissingStore.failure("A message");
+                        }
+                        : () -> {});
+    }
+
+    public void requirePublishable(String topic, Object payload) {
+        payloadCheck.accept(topic, payload);
     }
 
     public void createSynchronizers() {
@@ -337,11 +354,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
 
     private void addBean(Subscriber<?> subscriber) {
         requireValid(subscriber);
-        SubscriberOptions options = subscriber.options();
-        subscribe(
-                options.equals(SubscriberOptions.defaults())
-                        ? subscriber.withOptions(options.withAttempts(defaultAttempts()))
-                        : subscriber);
+        subscribe(defaults.applyTo(subscriber));
     }
 
     private static CompletionStage<?> pause(@Nullable DurableTopics durable) {

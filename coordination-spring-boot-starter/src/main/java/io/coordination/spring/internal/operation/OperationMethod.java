@@ -39,6 +39,7 @@ public record OperationMethod(
         @Nullable CallExpression key,
         List<CallExpression> dependencyIdExpressions,
         @Nullable RollbackMethod rollback,
+        List<Class<? extends Throwable>> noRollbackFor,
         @Nullable DurableMethod durable,
         Supplier<OperationOptions> options,
         ReturnType result,
@@ -78,7 +79,26 @@ public record OperationMethod(
             operation = operation.withRollback(context ->
                     rollback.undo(RollbackMethod.Receiver.of(call), call.getArguments(), context, contextDecorator));
         }
+        for (Class<? extends Throwable> type : noRollbackFor) {
+            operation = operation.noRollbackFor(type);
+        }
         return operation;
+    }
+
+    public OperationMethod withLock(@Nullable LockedMethod value) {
+        return new OperationMethod(
+                method,
+                declaration,
+                id,
+                key,
+                dependencyIdExpressions,
+                rollback,
+                noRollbackFor,
+                durable,
+                options,
+                result,
+                value,
+                executor);
     }
 
     /** Whether the operation starts without waiting when it is nested in another operation. */
@@ -164,6 +184,7 @@ public record OperationMethod(
                 key,
                 dependencyIdExpressions,
                 rollback,
+                List.of(annotation.noRollbackFor()),
                 durable,
                 options,
                 result,

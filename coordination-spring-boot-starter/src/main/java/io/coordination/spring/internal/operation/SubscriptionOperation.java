@@ -74,8 +74,9 @@ public final class SubscriptionOperation {
                 call.markStarted();
                 return body.start(context);
             });
-            Operation<@Nullable Object> operation =
-                    method.configure(baseOperation, call.invocation(), this::withSubscriberContext);
+            Operation<@Nullable Object> operation = method.configure(
+                            baseOperation, call.invocation(), this::withSubscriberContext)
+                    .withNonBlockingCaller();
             AtomicOperationExecutor executor = method.executor().get();
             OperationContext outerOperation = subscriberContext
                     .<OperationContext>getOrEmpty(OperationContext.class)

@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.properties;
 
+import io.coordination.operation.OperationOptions;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import io.coordination.spring.settings.Quantities;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.unit.DataSize;
@@ -28,8 +30,14 @@ final class PropertyValues {
      * @param bindFailure the exception thrown by Spring Boot
      * @throws IllegalArgumentException if the value is invalid, with the advice as its message
      */
-    static Object parse(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
-        if (type == Duration.class) {
+    static @Nullable Object parse(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
+        String withoutLimit = text.strip().equalsIgnoreCase("none") ? name.toString() : "";
+        if (withoutLimit.matches("coordination\\.operations\\.(queue-timeout|deadline)")) {
+            return null;
+        } else if (withoutLimit.equals("coordination.operations.timeout")) {
+            // Null would select the default
+            return OperationOptions.LONGEST;
+        } else if (type == Duration.class) {
             return Quantities.parseDuration(text);
         } else if (type == DataSize.class) {
             return Quantities.parseSize(text);

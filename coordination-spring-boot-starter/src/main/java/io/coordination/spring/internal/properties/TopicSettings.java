@@ -1,6 +1,6 @@
 package io.coordination.spring.internal.properties;
 
-import io.coordination.causal.Subscriber;
+import io.coordination.causal.SubscriberOptions;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.spring.autoconfigure.MessageProperties;
 import io.coordination.spring.autoconfigure.MessageProperties.Topic;
@@ -58,10 +58,10 @@ public final class TopicSettings {
                 .toList();
     }
 
-    /** Returns the subscriber with the configured topic settings applied. */
-    public Subscriber<?> configure(Subscriber<?> subscriber) {
-        Topic topic = topics.get(variableNames.entryFor(subscriber.topic()));
-        return topic == null ? subscriber : subscriber.withOptions(topic.applyTo(subscriber.options()));
+    /** Returns the options with the settings of the topic applied. */
+    public SubscriberOptions configure(String name, SubscriberOptions options) {
+        Topic topic = topics.get(variableNames.entryFor(name));
+        return topic == null ? options : topic.applyTo(options);
     }
 
     /** Returns the key of the entry that determines when the messages of a topic are sent. */

@@ -7,6 +7,7 @@ import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.SetupException;
 import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
@@ -18,6 +19,7 @@ import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitial
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.Phases;
+import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,8 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
 
     private final String journalTable;
     private final boolean isOnDemand;
+    private final boolean isStoreAutomatic;
+    private final Map<DataSource, String> urls = new ConcurrentHashMap<>();
     private final ListableBeanFactory beans;
     private final SingletonSupplier<DataSource> r2dbcFallback;
     private final Map<DataSource, TableInitializer> initializers = new ConcurrentHashMap<>();
@@ -71,6 +75,8 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
         this.application = Objects.requireNonNullElseGet(
                 jdbc.application(), () -> environment.getProperty("spring.application.name", ""));
         this.beans = beans;
+        this.isStoreAutomatic = ConditionalOnSetting.OnSettingCondition.valueOf("coordination.store", environment)
+                .equals("auto");
         this.r2dbcFallback = SingletonSupplier.of(() -> R2dbcDatabase.createDataSource(beans, environment));
     }
 
@@ -132,13 +138,40 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
             initializer(dataSource).onFailure(unavailable);
             return true;
         } catch (RuntimeException failure) {
-            throw new InvalidConfigurationPropertyValueException(
+            throw new SetupException(
                     PROPERTY,
                     jdbc.dataSource(),
                     "This DataSource provides no connection at startup: " + failure.getMessage()
                             + ". If it selects a database by tenant or user, name a DataSource for a single"
                             + " database here, so that all instances share its locks.");
         }
+    }
+
+    /** Whether {@code auto} selects the store {@code local}, because the database is unsupported and in memory. */
+    public boolean selectsLocalStore() {
+        return isStoreAutomatic && DatabaseProduct.isUnsupportedInMemory(urlOf(lockDataSource()));
+    }
+
+    /** Warns if {@code auto} has chosen a database that other instances cannot see. */
+    public void warnIfStoreIsPrivate() {
+        String remedy =
+                "If there are several instances, use a shared database, or Redis with coordination.store=redis. If there is only one, suppress this warning with coordination.store=";
+        if (selectsLocalStore()) {
+            log.warn(
+                    "Coordination uses the store local and is limited to this JVM, because the application's database is in memory and is not {}. {}local.",
+                    DatabaseProduct.NAMES,
+                    remedy);
+        } else if (isStoreAutomatic && DatabaseProduct.isPrivate(urlOf(lockDataSource()))) {
+            log.warn(
+                    "Coordination is limited to this JVM, because the application's H2 database is in memory or in a file. {}jdbc.",
+                    remedy);
+        }
+    }
+
+    /** Returns an empty string if the URL is unknown. */
+    private String urlOf(DataSource dataSource) {
+        return urls.computeIfAbsent(
+                dataSource, pool -> PoolAddress.readUrl(pool).orElse(""));
     }
 
     // ---- tables
@@ -197,7 +230,9 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
         try {
             initializer(dataSource).create(tables(feature));
         } catch (InvalidConfigurationPropertyValueException unsupported) {
-            if (mode == SchemaInitialization.ALWAYS || !unsupported.getName().equals(TableInitializer.PROPERTY)) {
+            boolean isRequired =
+                    mode == SchemaInitialization.ALWAYS && !DatabaseProduct.isUnsupportedInMemory(urlOf(dataSource));
+            if (isRequired || !unsupported.getName().equals(TableInitializer.PROPERTY)) {
                 throw unsupported;
             }
             // An application that only has the starter on its class path must start on any embedded database
@@ -251,7 +286,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
     }
 
     private void requireLockSupport() {
-        if (lockSupportVerified || !beans.containsBeanDefinition("coordinationJdbcLeaseStore")) {
+        if (lockSupportVerified || !beans.containsBeanDefinition("coordinationJdbcLeaseStore") || selectsLocalStore()) {
             return;
         }
         try {
@@ -260,8 +295,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
                     .run(session -> session.dialect().requireLockSupport(session));
             lockSupportVerified = true;
         } catch (IllegalStateException unsupported) {
-            throw new InvalidConfigurationPropertyValueException(
-                    "coordination.store", "jdbc", String.valueOf(unsupported.getMessage()));
+            throw new SetupException("coordination.store", "jdbc", String.valueOf(unsupported.getMessage()));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.coordination.spring.internal.store;
 
+import io.coordination.jdbc.internal.connection.SetupException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
  * Finds the bean whose name is set in a property or, if the property is not set, the unique bean of the required type.
@@ -19,7 +19,7 @@ final class NamedBean {
             try {
                 return beans.getBean(type);
             } catch (NoUniqueBeanDefinitionException ambiguous) {
-                throw new InvalidConfigurationPropertyValueException(
+                throw new SetupException(
                         property,
                         null,
                         "There are several beans of type " + type.getSimpleName() + ", and none is primary: "
@@ -27,7 +27,7 @@ final class NamedBean {
             }
         }
         if (!List.of(beans.getBeanNamesForType(type)).contains(name)) {
-            throw new InvalidConfigurationPropertyValueException(
+            throw new SetupException(
                     property,
                     name,
                     "No " + type.getSimpleName() + " bean has this name. Available beans: " + candidates + ".");

@@ -1,7 +1,6 @@
 package io.coordination.spring.internal.web;
 
 import org.springframework.core.Ordered;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.server.ServerWebExchange;
@@ -26,7 +25,7 @@ public final class ReactiveRefusals implements WebExceptionHandler, Ordered {
         }
         refusal.log(failure);
         response.setStatusCode(refusal.status);
-        response.getHeaders().set(HttpHeaders.RETRY_AFTER, refusal.retryAfterSeconds);
+        refusal.headers.forEach(response.getHeaders()::set);
         response.getHeaders().setContentType(MediaType.APPLICATION_PROBLEM_JSON);
         return response.writeWith(Mono.just(response.bufferFactory().wrap(refusal.body())));
     }

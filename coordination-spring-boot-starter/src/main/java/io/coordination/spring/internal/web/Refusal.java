@@ -7,26 +7,38 @@ import io.coordination.operation.OperationRejectedException;
 import io.coordination.operation.OperationTimeoutException;
 import io.coordination.runtime.SanitizingLogger;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 
-/** The response to a request that coordination has refused for now. Its text is constant, so it shows no key or holder. */
+/** The response to a request that coordination has refused. Its text is constant, so it shows no key or holder. */
 enum Refusal {
-    BUSY(HttpStatus.CONFLICT, 1, "Another request is working on this resource. Try again."),
-    UNAVAILABLE(HttpStatus.SERVICE_UNAVAILABLE, 5, "The service cannot take this request now. Try again later.");
+    BUSY(
+            HttpStatus.CONFLICT,
+            Map.of(HttpHeaders.RETRY_AFTER, "1"),
+            "Another request is working on this resource. Try again."),
+    UNAVAILABLE(
+            HttpStatus.SERVICE_UNAVAILABLE,
+            Map.of(HttpHeaders.RETRY_AFTER, "5"),
+            "The service cannot take this request now. Try again later."),
+    KEY_REUSED(
+            HttpStatus.valueOf(422), Map.of(), "This idempotency key belongs to a different request. Use a new key.");
 
     private static final Logger log = SanitizingLogger.named("io.coordination.web");
 
     final HttpStatus status;
-    final String retryAfterSeconds;
-    private final String detail;
+    final String detail;
 
-    Refusal(HttpStatus status, int retryAfterSeconds, String detail) {
+    @SuppressWarnings("ImmutableEnumChecker")
+    final Map<String, String> headers;
+
+    Refusal(HttpStatus status, Map<String, String> headers, String detail) {
         this.status = status;
-        this.retryAfterSeconds = Integer.toString(retryAfterSeconds);
+        this.headers = headers;
         this.detail = detail;
     }
 
@@ -42,8 +54,9 @@ enum Refusal {
         log.warn("A request gets the status {}: {}", status.value(), failure.toString());
     }
 
-    /** Returns null unless a retry may succeed. The refused call has had no effect, but earlier work of the request may have. */
-    static @Nullable Refusal of(Throwable failure) {
+    /** Returns null for other failures. The refused call has had no effect, but earlier work of the request may have. */
+    static @Nullable Refusal of(Throwable thrown) {
+        Throwable failure = unwrap(thrown);
         if (failure instanceof LockNotAcquiredException lock) {
             return lock.reason() == LockNotAcquiredException.Reason.BUSY ? BUSY : UNAVAILABLE;
         }
@@ -64,6 +77,7 @@ enum Refusal {
         if (failure instanceof DurableOperationException durable) {
             return switch (durable.reason()) {
                 case UNFINISHED -> BUSY;
+                case OTHER_ARGUMENTS -> KEY_REUSED;
                 case JOURNAL_UNAVAILABLE -> UNAVAILABLE;
                 default -> null;
             };
@@ -74,8 +88,12 @@ enum Refusal {
                 default -> null;
             };
         }
+        return null;
+    }
+
+    static Throwable unwrap(Throwable failure) {
         boolean isFromFuture = failure instanceof CompletionException || failure instanceof ExecutionException;
         Throwable cause = isFromFuture ? failure.getCause() : null;
-        return cause == null ? null : of(cause);
+        return cause == null ? failure : unwrap(cause);
     }
 }

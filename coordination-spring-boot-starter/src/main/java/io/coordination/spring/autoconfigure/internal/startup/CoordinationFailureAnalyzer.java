@@ -2,7 +2,9 @@ package io.coordination.spring.autoconfigure.internal.startup;
 
 import io.coordination.CoordinationException;
 import io.coordination.channel.LinkException;
+import io.coordination.jdbc.internal.connection.SetupException;
 import io.coordination.peer.DataDirectoryException;
+import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.method.InvalidAnnotationException;
 import java.util.Collection;
 import java.util.stream.Collectors;
@@ -11,11 +13,15 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /** Explains startup failures caused by the coordination starter. */
-public final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<CoordinationException> {
+public final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
 
     @Override
-    protected @Nullable FailureAnalysis analyze(Throwable failure, CoordinationException cause) {
-        if (cause instanceof LinkException) {
+    protected @Nullable FailureAnalysis analyze(Throwable failure, Throwable outermost) {
+        SetupException setup = findCause(failure, SetupException.class);
+        CoordinationException cause = findCause(failure, CoordinationException.class);
+        if (setup != null) {
+            return new FailureAnalysis(setup.getMessage(), null, setup);
+        } else if (cause instanceof LinkException) {
             return new FailureAnalysis(
                     String.valueOf(cause.getMessage()),
                     "Fix the problem described above. With a database or Redis,"
@@ -23,6 +29,7 @@ public final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<C
                             + " It then shares locks, but no messages.",
                     cause);
         } else if (cause instanceof DataDirectoryException
+                || cause instanceof MissingStore.MissingStoreException
                 || cause instanceof BootVersionCheck.UnsupportedBootException) {
             return new FailureAnalysis(String.valueOf(cause.getMessage()), null, cause);
         } else if (cause instanceof SeveralLeaseStoresException) {
