@@ -36,11 +36,17 @@ import org.jspecify.annotations.NullMarked;
 class ArchitectureTests {
 
     @ArchTest
-    static final ArchRule dependsOnlyOnJdkSlf4jAndJspecify = classes()
+    static final ArchRule dependsOnlyOnJdkSlf4jAndAnnotations = classes()
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "java..", "javax.crypto..", "javax.net.ssl..", "org.slf4j..", "org.jspecify..", "io.coordination..")
+                    "java..",
+                    "javax.crypto..",
+                    "javax.net.ssl..",
+                    "org.slf4j..",
+                    "org.jspecify..",
+                    "com.fasterxml.jackson.annotation",
+                    "io.coordination..")
             .allowEmptyShould(true);
 
     /** Protocol classes receive their clock, threads and randomness by injection, so that a simulator can run them. */

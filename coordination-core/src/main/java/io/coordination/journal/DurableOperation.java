@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * executor. Thread-safe.
  *
  * <pre>{@code
- * Receipt receipt = operations.execute(charge.of(order, context -> payments.charge(order)).withId(order.id()));
+ * Receipt receipt = operations.execute(
+ *         charge.of(order, context -> payments.charge(order, context.attemptId())).withId(order.id()));
  * }</pre>
  */
 public final class DurableOperation<A extends @Nullable Object, R extends @Nullable Object> {

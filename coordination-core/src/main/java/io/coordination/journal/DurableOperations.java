@@ -22,7 +22,7 @@ import org.slf4j.Logger;
  *
  * <pre>{@code
  * DurableOperation<Order, Receipt> charge = durable.define("charge", Order.class, Receipt.class)
- *         .rollback((order, context) -> payments.refund(order))
+ *         .rollback((order, context) -> payments.refund(context.attemptId()))
  *         .register();
  * }</pre>
  *

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * try (var operations = AtomicOperationExecutor.create()) {
- *     Receipt receipt = operations.execute(Operation.of("charge", context -> payments.charge(order))
- *             .withRollback(context -> payments.refund(order)));
+ *     Receipt receipt = operations.execute(Operation.of("charge", context -> payments.charge(order, paymentId))
+ *             .withRollback(context -> payments.refund(paymentId)));
  * }
  * }</pre>
  *

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * executor.
  *
  * <pre>{@code
- * Operation<Receipt> charge = Operation.of("charge", context -> payments.charge(order))
+ * Operation<Receipt> charge = Operation.of("charge", context -> payments.charge(order, paymentId))
  *         .withKey(order.customer())
  *         .withTimeout(Duration.ofSeconds(5))
- *         .withRollback(context -> payments.refund(order));
+ *         .withRollback(context -> payments.refund(paymentId));
  * }</pre>
  */
 public final class Operation<T extends @Nullable Object> {

@@ -34,43 +34,51 @@ final class SharedWatchers {
 
     /** Returns an action that removes the listener. Beyond the limit, the oldest one is removed. */
     @SuppressWarnings("unchecked") // both states belong to the definition
-    synchronized <S> Runnable add(Entity entity, Object handle, Collection<S> states, StateListener<S> listener) {
-        Watcher watcher = new Watcher(++lastId, entity, handle, (from, to) -> {
-            // Another definition may have the same name
-            if (states.contains(from) && states.contains(to)) {
-                listener.onStateChange((S) from, (S) to);
+    <S> Runnable add(Entity entity, Object handle, Collection<S> states, StateListener<S> listener) {
+        synchronized (this) {
+            Watcher watcher = new Watcher(++lastId, entity, handle, (from, to) -> {
+                // Another definition may have the same name
+                if (states.contains(from) && states.contains(to)) {
+                    listener.onStateChange((S) from, (S) to);
+                }
+            });
+            byEntity.computeIfAbsent(entity, unused -> new LinkedHashSet<>()).add(watcher);
+            oldestFirst.add(watcher);
+            if (oldestFirst.size() > MAX_WATCHERS) {
+                remove(oldestFirst.iterator().next());
+                if (warning.once()) {
+                    log.warn(
+                            "More than {} listeners watch shared states such as {}, so the oldest see only the changes through their own handle. Close each subscription that watch returns.",
+                            MAX_WATCHERS,
+                            entity.definition());
+                }
             }
-        });
-        byEntity.computeIfAbsent(entity, unused -> new LinkedHashSet<>()).add(watcher);
-        oldestFirst.add(watcher);
-        if (oldestFirst.size() > MAX_WATCHERS) {
-            remove(oldestFirst.iterator().next());
-            if (warning.once()) {
-                log.warn(
-                        "More than {} listeners watch shared states such as {}, so the oldest see only the changes through their own handle. Close each subscription that watch returns.",
-                        MAX_WATCHERS,
-                        entity.definition());
-            }
+            return () -> remove(watcher);
         }
-        return () -> remove(watcher);
     }
 
-    private synchronized void remove(Watcher watcher) {
-        oldestFirst.remove(watcher);
-        byEntity.computeIfPresent(watcher.entity, (entity, watchers) -> {
-            watchers.remove(watcher);
-            return watchers.isEmpty() ? null : watchers;
-        });
+    private void remove(Watcher watcher) {
+        synchronized (this) {
+            oldestFirst.remove(watcher);
+            byEntity.computeIfPresent(watcher.entity, (entity, watchers) -> {
+                watchers.remove(watcher);
+                return watchers.isEmpty() ? null : watchers;
+            });
+        }
     }
 
-    synchronized boolean isEmpty() {
-        return byEntity.isEmpty();
+    boolean isEmpty() {
+        synchronized (this) {
+            return byEntity.isEmpty();
+        }
     }
 
-    synchronized <S> List<StateListener<S>> ofOtherHandles(Entity entity, Object handle) {
-        return byEntity.getOrDefault(entity, Set.of()).stream()
-                .filter(watcher -> watcher.handle != handle)
-                .<StateListener<S>>map(watcher -> watcher.listener::accept)
-                .toList();
+    <S> List<StateListener<S>> ofOtherHandles(Entity entity, Object handle) {
+        synchronized (this) {
+            return byEntity.getOrDefault(entity, Set.of()).stream()
+                    .filter(watcher -> watcher.handle != handle)
+                    .<StateListener<S>>map(watcher -> watcher.listener::accept)
+                    .toList();
+        }
     }
 }

@@ -15,12 +15,12 @@ import org.springframework.core.annotation.AliasFor;
  * not succeed.
  *
  * <pre>{@code
- * @AtomicOperation(name = "charge", id = "#order.id", key = "#order.customer", timeout = "5s", rollback = "refund")
+ * @AtomicOperation(name = "charge", key = "#orderId", timeout = "5s", rollback = "refund")
  * @Transactional
- * public Receipt charge(Order order) { ... }
+ * public Receipt charge(long orderId, UUID paymentId) { ... }
  *
  * @Transactional
- * void refund(Order order, RollbackContext context) { ... }
+ * void refund(long orderId, UUID paymentId) { ... } // only this payment
  * }</pre>
  *
  * <p>Operations are scheduled by the {@link io.coordination.operation.AtomicOperationExecutor} of the application,
@@ -94,7 +94,7 @@ public @interface AtomicOperation {
     /**
      * {@return the operations that must succeed first} The name of an annotated operation refers to the call whose
      * {@link #id()} has the same value as this operation's, so both must declare an id. An entry that contains
-     * {@code #} is a SpEL expression that yields one or more operation ids as known to the executor.
+     * {@code #} is a SpEL expression that yields one or more operation ids as known to the executor. The success of a durable operation counts on every instance, for its tenant.
      */
     String[] dependsOn() default {};
 

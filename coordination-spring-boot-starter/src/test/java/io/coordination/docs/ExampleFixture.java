@@ -14,6 +14,8 @@ import io.coordination.state.SharedStates;
 import io.coordination.timer.Timers;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -69,6 +71,9 @@ public abstract class ExampleFixture {
 
     public record Receipt(long order) {}
 
+    @SuppressWarnings("serial")
+    public static class AlreadyPaidException extends RuntimeException {}
+
     public enum Status {
         RESERVED,
         PAID,
@@ -83,6 +88,8 @@ public abstract class ExampleFixture {
     public static class Shop {
 
         final List<String> calls = new CopyOnWriteArrayList<>();
+        final Map<Long, Object> paid = new ConcurrentHashMap<>();
+        volatile boolean isDeclining;
 
         public void ship(long id) {
             calls.add("ship " + id);
@@ -117,12 +124,25 @@ public abstract class ExampleFixture {
             return charge(order);
         }
 
-        public void refund(Order order, String key) {
-            refund(order);
+        public Receipt charge(long id, Object paymentId) {
+            calls.add("charge " + id);
+            if (isDeclining) {
+                throw new IllegalStateException("The card was declined.");
+            }
+            if (paid.putIfAbsent(id, paymentId) != null) {
+                throw new AlreadyPaidException();
+            }
+            return new Receipt(id);
         }
 
-        public void refund(Order order) {
-            calls.add("refund " + order);
+        public void refund(Object paymentId) {
+            calls.add("refund " + paymentId);
+            paid.values().remove(paymentId);
+        }
+
+        public Order find(long id) {
+            calls.add("find " + id);
+            return ORDER;
         }
 
         public void sell(String seat, FencingToken token) {

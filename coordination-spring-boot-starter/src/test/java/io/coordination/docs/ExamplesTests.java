@@ -2,6 +2,7 @@ package io.coordination.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.annotation.CausalListener;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
@@ -68,15 +70,32 @@ class ExamplesTests {
         assertThat(compile(examples.stream().map(ExampleClass::new).toList(), classes))
                 .isEmpty();
         return examples.stream()
-                .map(example -> DynamicTest.dynamicTest(example.location(0), () -> run(example, classes)));
+                .map(example -> DynamicTest.dynamicTest(example.location(0), () -> {
+                    ExampleFixture.Shop shop = new ExampleFixture.Shop();
+                    run(example, classes, shop);
+                    if (example.text().contains("payments.refund(")) {
+                        assertFailedClicksKeepThePayment(example, classes, shop);
+                    }
+                }));
     }
 
-    private static void run(Example example, Path classes) throws Exception {
+    private static void assertFailedClicksKeepThePayment(Example example, Path classes, ExampleFixture.Shop shop) {
+        assertThatThrownBy(() -> run(example, classes, shop))
+                .hasRootCauseInstanceOf(ExampleFixture.AlreadyPaidException.class);
+        shop.isDeclining = true;
+        assertThatThrownBy(() -> run(example, classes, shop)).hasRootCauseMessage("The card was declined.");
+
+        assertThat(shop.calls).last().asString().startsWith("refund");
+        assertThat(shop.paid).hasSize(1);
+    }
+
+    private static void run(Example example, Path classes, ExampleFixture.Shop shop) throws Exception {
         try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, Example.class.getClassLoader())) {
             Class<?> type = loader.loadClass("io.coordination.docs." + ExampleClass.nameOf(example));
             new ApplicationContextRunner()
                     .withClassLoader(loader)
-                    .withUserConfiguration(type, ExampleFixture.Shop.class, Application.class)
+                    .withBean(ExampleFixture.Shop.class, () -> shop)
+                    .withUserConfiguration(type, Application.class)
                     .withPropertyValues(
                             "coordination.defaults=v2",
                             "coordination.peers.enabled=false",
@@ -124,7 +143,9 @@ class ExamplesTests {
             method.invoke(
                     context.getBean(method.getDeclaringClass()),
                     Stream.of(method.getParameterTypes())
-                            .map(type -> type == long.class ? ExampleFixture.ORDER.id() : ExampleFixture.ORDER)
+                            .map(type -> type == long.class
+                                    ? ExampleFixture.ORDER.id()
+                                    : type == UUID.class ? UUID.randomUUID() : ExampleFixture.ORDER)
                             .toArray());
         }
     }

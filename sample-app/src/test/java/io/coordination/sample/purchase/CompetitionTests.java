@@ -105,6 +105,22 @@ class CompetitionTests {
     }
 
     @Test
+    void declinedChargeAndSecondClickUndoOnlyTheirOwnWork() {
+        awaitEndOf(http.post()
+                .uri("/api/seats/{id}/purchase?buyer=ada&fault=CARD_DECLINED", seat)
+                .exchange());
+        assertThat(cents()).isZero();
+        assertThat(buy()).hasStatusOk();
+
+        MvcTestResult secondClick = buy();
+
+        assertThat(secondClick).hasStatus(HttpStatus.CONFLICT);
+        awaitEndOf(secondClick);
+        assertThat(tickets()).isOne();
+        assertThat(cents()).isEqualTo(4500);
+    }
+
+    @Test
     void purchaseFailsWhileStoreIsUnavailable(OtherInstance other) {
         other.disconnects();
         assertThat(buy()).hasStatus(HttpStatus.SERVICE_UNAVAILABLE);

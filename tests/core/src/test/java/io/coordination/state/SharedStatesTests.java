@@ -64,6 +64,34 @@ class SharedStatesTests {
     }
 
     @Test
+    void watchSeesEachHandleOfItsEntityUntilItIsClosed() throws Exception {
+        StateDefinition<String, String> order = order(transition -> transition);
+        AtomicStateManager<String, String> paying = instanceA.of(order, "17");
+        var subscription = instanceA.of(order, "17").watch((from, to) -> log.add("other " + to));
+        paying.watch((from, to) -> log.add("own " + to));
+
+        paying.fire("pay");
+        instanceA.of(order, "18").fire("pay");
+        subscription.close();
+        instanceA.of(order, "17").fire("issue");
+
+        assertThat(log).containsExactly("own paid", "other paid", "own issued");
+    }
+
+    @Test
+    void oldestListenerBeyondTheLimitAndThoseOfOtherTenantsAreLeftOut() {
+        SharedWatchers watchers = new SharedWatchers();
+        for (int i = 0; i <= SharedWatchers.MAX_WATCHERS; i++) {
+            watchers.add(new SharedWatchers.Entity("order", "17", "tenant " + i), store, List.of(), (from, to) -> {});
+        }
+
+        assertThat(watchers.ofOtherHandles(new SharedWatchers.Entity("order", "17", "tenant 0"), this))
+                .isEmpty();
+        assertThat(watchers.ofOtherHandles(new SharedWatchers.Entity("order", "17", "tenant 1"), this))
+                .hasSize(1);
+    }
+
+    @Test
     void losingTransitionIsUndone() throws Exception {
         AtomicStateManager<String, String> paying = instanceA.of(order(this::withCharge), "17");
         assertThat(instanceB

@@ -52,7 +52,10 @@ public final class Lifecycles
     @Override
     public void afterSingletonsInstantiated() {
         for (String name : context.getBeanNamesForType(FeatureRuntime.class, false, false)) {
-            context.getBean(name, FeatureRuntime.class).register(this);
+            // A bean method may return null
+            if (context.getBean(name) instanceof FeatureRuntime runtime) {
+                runtime.register(this);
+            }
         }
         byBeanName.forEach(context.getBeanFactory()::registerSingleton);
     }

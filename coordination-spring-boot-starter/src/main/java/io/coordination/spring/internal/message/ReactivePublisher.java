@@ -42,15 +42,17 @@ public record ReactivePublisher(CrossInstanceSynchronizer messages, MessageRunti
         private final Queue<Mono<Void>> publications = new ConcurrentLinkedQueue<>();
 
         /** The calls of a transaction may be concurrent, and Spring does not guard its synchronizations. */
-        static synchronized Pending of(TransactionSynchronizationManager transaction) {
-            for (TransactionSynchronization registered : transaction.getSynchronizations()) {
-                if (registered instanceof Pending pending) {
-                    return pending;
+        static Pending of(TransactionSynchronizationManager transaction) {
+            synchronized (Pending.class) {
+                for (TransactionSynchronization registered : transaction.getSynchronizations()) {
+                    if (registered instanceof Pending pending) {
+                        return pending;
+                    }
                 }
+                Pending created = new Pending();
+                transaction.registerSynchronization(created);
+                return created;
             }
-            Pending created = new Pending();
-            transaction.registerSynchronization(created);
-            return created;
         }
 
         void add(String topic, Mono<Void> publish) {

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.OptimisticLockingFailureException;
@@ -236,8 +237,9 @@ class HarmlessFencingTests {
 
             onOtherThread(this::deposit);
             MockHttpServletResponse response = new MockHttpServletResponse();
-            new ServletRefusals().resolveException(new MockHttpServletRequest(), response, null, (Exception)
-                    catchThrowable(this::deposit));
+            new ServletRefusals(new DefaultListableBeanFactory())
+                    .resolveException(
+                            new MockHttpServletRequest(), response, null, (Exception) catchThrowable(this::deposit));
             assertThat(response.getStatus()).isEqualTo(409);
             assertThat(response.getHeader("Retry-After")).isEqualTo("1");
         });

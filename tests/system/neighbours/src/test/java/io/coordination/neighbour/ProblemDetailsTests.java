@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import java.net.URI;
@@ -24,11 +25,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.server.SecurityWebFilterChain;
+import org.springframework.web.ErrorResponse;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -40,7 +43,7 @@ class ProblemDetailsTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    @Import({Orders.class, Handling.class})
+    @Import({Orders.class, Handling.class, CatchAll.class})
     static class Shop {
 
         @Bean
@@ -95,8 +98,33 @@ class ProblemDetailsTests {
         }
 
         @ExceptionHandler
-        public ResponseEntity<String> onFailure(RuntimeException failure) {
-            return ResponseEntity.status(423).build();
+        public ResponseEntity<String> onFailure(LockNotAcquiredException failure) {
+            return ResponseEntity.status(423).body(failure.getMessage());
+        }
+    }
+
+    @RestController
+    static class CatchAll {
+
+        @GetMapping("/any/busy")
+        @WithLock(name = "secret-order", waitAtMost = "0s")
+        public Mono<String> busy() {
+            return Mono.just("shipped");
+        }
+
+        @GetMapping("/any/queue")
+        @AtomicOperation(name = "secret-operation")
+        public Mono<String> queue() {
+            return Mono.just("shipped");
+        }
+
+        @ExceptionHandler
+        public ResponseEntity<ProblemDetail> onFailure(Exception failure) {
+            ErrorResponse response = (ErrorResponse) failure;
+            response.getBody().setDetail("Caught: " + failure.getMessage());
+            return ResponseEntity.of(response.getBody())
+                    .headers(response.getHeaders())
+                    .build();
         }
     }
 
@@ -136,6 +164,10 @@ class ProblemDetailsTests {
             assertProblem(get(shop, "/future"), 409);
             assertProblem(get(shop, "/queue"), 503);
             assertThat(get(shop, "/handled").statusCode()).isEqualTo(423);
+            assertThat(get(shop, "/handled").body()).contains("secret-order");
+            assertProblem(get(shop, "/any/busy"), 409);
+            assertProblem(get(shop, "/any/queue"), 503);
+            assertThat(get(shop, "/any/busy").body()).contains("Caught: Another request");
             assertThat(get(shop, "/bug").statusCode()).isEqualTo(500);
         }
     }

@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.MessageRefusedException;
+import io.coordination.causal.Subscriber;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.spring.message.ReactiveMessages;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -93,6 +99,26 @@ class TransactionTests {
                         failure -> assertThat(failure).hasCauseInstanceOf(LeaseLostException.class));
         awaitEndOfTransactions();
         assertThat(DATABASE.balance(id)).isEqualTo(1);
+    }
+
+    @Test
+    void messagesAreSentOnlyAfterACommit() {
+        ReactiveMessages messages = bank.getBean(ReactiveMessages.class);
+        List<String> received = new CopyOnWriteArrayList<>();
+        bank.getBean(CrossInstanceSynchronizer.class)
+                .subscribe(Subscriber.of(
+                        id, String.class, message -> received.add(message.payload() + " at " + DATABASE.balance(id))));
+
+        Mono<Void> refused = messages.publishAfterCommit(id, "rolled back")
+                .then(messages.publishAfterCommit(id, "x".repeat(100_000)));
+        assertThatThrownBy(accounts.runInTransaction(refused)::block).isInstanceOf(MessageRefusedException.class);
+        accounts.runInTransaction(messages.publishAfterCommit(id, "first")
+                        .then(messages.publishAfterCommit(id, "second"))
+                        .then(accounts.incrementBalance(id)))
+                .block();
+        messages.publishAfterCommit(id, "alone").block();
+
+        await().untilAsserted(() -> assertThat(received).containsExactly("first at 1", "second at 1", "alone at 1"));
     }
 
     @Test

@@ -58,6 +58,7 @@ class TutorialTests {
         twoInstancesShareTheLock(steps.get(2));
         eachTickRunsOnce(steps.get(3));
         refundsAfterKill(steps.get(4));
+        failedClicksRefundNoOtherPayment();
         shipsEachOrderOnce(steps.get(5));
         pageShowsHolder(steps.get(6));
     }
@@ -99,6 +100,19 @@ class TutorialTests {
         instances.get(1).awaitOutput("Refunded Ada for the piano");
         assertThat(run(step.command(1))).isEqualTo("Ada refunded\n");
         assertThat(run(step.command(2))).contains("bought");
+    }
+
+    private void failedClicksRefundNoOtherPayment() throws Exception {
+        // The table of payments declines a name of this length
+        String declined = "curl -s -d customer=" + "x".repeat(51) + " localhost:8081/buy/harp";
+        assertThat(project.startShell(declined).awaitExit()).contains("500");
+        assertThat(project.startShell("curl -s -d customer=Ben localhost:8081/buy/piano")
+                        .awaitExit())
+                .contains("Sorry Ben");
+
+        assertThat(project.startShell("curl -s localhost:8081/payments/{piano,harp}")
+                        .awaitExit())
+                .isEqualToIgnoringWhitespace("Ada refunded Ben charged");
     }
 
     private void shipsEachOrderOnce(Step step) throws Exception {
