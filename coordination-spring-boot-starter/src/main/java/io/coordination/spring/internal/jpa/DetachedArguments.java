@@ -27,7 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.util.ObjectUtils;
 
@@ -54,11 +57,15 @@ public final class DetachedArguments implements ArgumentCheck {
 
     @Override
     public MethodCall around(Method method, MethodCall call) {
-        if (Stream.of(method.getParameterTypes()).allMatch(BeanUtils::isSimpleProperty)) {
+        int[] checked = Stream.of(new AnnotatedMethod(method).getMethodParameters())
+                .filter(DetachedArguments::mayBeLoadedEntity)
+                .mapToInt(MethodParameter::getParameterIndex)
+                .toArray();
+        if (checked.length == 0) {
             return call;
         }
         return invocation -> {
-            Row row = warnings.isUnused(method) ? findDetached(invocation.getArguments()) : null;
+            Row row = warnings.isUnused(method) ? findDetached(invocation.getArguments(), checked) : null;
             if (row == null || candidates.get().putIfAbsent(method, row) != null) {
                 return call.run(invocation);
             }
@@ -71,6 +78,13 @@ public final class DetachedArguments implements ArgumentCheck {
                 throw failure;
             }
         };
+    }
+
+    /** The body of a request is the client's edit. */
+    private static boolean mayBeLoadedEntity(MethodParameter parameter) {
+        return !BeanUtils.isSimpleProperty(parameter.getParameterType())
+                && !MergedAnnotations.from(parameter.getParameterAnnotations())
+                        .isPresent("org.springframework.web.bind.annotation.RequestBody");
     }
 
     private void warnAfterCommit(Method method) {
@@ -99,10 +113,10 @@ public final class DetachedArguments implements ArgumentCheck {
         }
     }
 
-    private @Nullable Row findDetached(@Nullable Object[] arguments) {
+    private @Nullable Row findDetached(@Nullable Object[] arguments, int[] checked) {
         try {
-            for (Object argument : arguments) {
-                Object value = firstElement(ObjectUtils.unwrapOptional(argument));
+            for (int index : checked) {
+                Object value = firstElement(ObjectUtils.unwrapOptional(arguments[index]));
                 if (value != null
                         && AnnotationUtils.findAnnotation(value.getClass(), Entity.class) != null
                         && Hibernate.isInitialized(value)) {

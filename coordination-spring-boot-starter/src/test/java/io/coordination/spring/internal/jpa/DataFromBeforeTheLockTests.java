@@ -46,6 +46,7 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.bind.annotation.RequestBody;
 
 /** Tests Hibernate's second-level cache and detached arguments. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -113,6 +114,9 @@ class DataFromBeforeTheLockTests {
         public void save(Purse purse) {
             entities.merge(purse);
         }
+
+        @WithLock("purse")
+        public void edit(@RequestBody Purse purse) {}
     }
 
     @BeforeAll
@@ -212,6 +216,7 @@ class DataFromBeforeTheLockTests {
         created.id = Bank.newId();
         inOuterTransaction(() -> purses.save(created));
         inOuterTransaction(() -> purses.save(entities.find(Purse.class, id)));
+        purses.edit(created);
         assertThat(log).doesNotContain("detached");
 
         purses.save(entities.find(Purse.class, id));
