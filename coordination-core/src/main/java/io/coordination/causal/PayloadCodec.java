@@ -24,6 +24,17 @@ public interface PayloadCodec {
     byte[] write(Object value) throws Exception;
 
     /**
+     * Returns null if the payload is larger than the limit. A codec may then stop writing.
+     *
+     * @hidden
+     */
+    @Internal
+    default byte @Nullable [] writeAtMost(Object value, int maxBytes) throws Exception {
+        byte[] bytes = write(value);
+        return bytes.length > maxBytes ? null : bytes;
+    }
+
+    /**
      * Deserializes a payload. Never returns null.
      *
      * @param bytes the result of {@link #write} in this or another process

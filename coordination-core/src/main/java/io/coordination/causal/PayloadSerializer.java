@@ -1,21 +1,29 @@
 package io.coordination.causal;
 
 import io.coordination.causal.MessageRefusedException.Reason;
+import io.coordination.causal.internal.ClassesHeader;
 import io.coordination.causal.internal.Messaging;
 import io.coordination.causal.internal.PayloadChecks;
+import io.coordination.causal.internal.PayloadShape;
 import io.coordination.causal.internal.TypeNames;
 import io.coordination.channel.Body;
 import io.coordination.work.internal.Headers;
+import io.coordination.work.internal.Utf8;
 import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes and deserializes payloads. A {@link Body} is sent unchanged, so that this library's own messages do not
  * depend on the application's codec.
  */
 record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Messaging messaging) {
+
+    /** Leaves space for the names of the headers, and for the key of a dead letter. */
+    private static final int MAX_TYPE_BYTES = 3_000;
 
     /** Sends a serialized payload, whose headers are in the options. */
     @FunctionalInterface
@@ -57,12 +65,24 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
             }
             PayloadChecks checks = codec.checks();
             Verification verification = checks == null ? Verification.NONE : checks.verify(payload, written.bytes());
-            String loss = verification.loss();
-            if (loss != null) {
-                messaging.policy().report("A message to the topic \"" + topic + "\"", loss);
-            }
             if (!verification.notes().isEmpty()) {
                 headers.put(Messaging.NOTES_HEADER, verification.notes());
+            }
+
+            String classes = ClassesHeader.write(
+                    PayloadShape.ofValue(payload),
+                    MAX_TYPE_BYTES
+                            - headers.values().stream().mapToInt(Utf8::length).sum());
+            if (!classes.isEmpty()) {
+                headers.put(ClassesHeader.NAME, classes);
+            }
+            if (checks != null) {
+                requireReadable(
+                        topic,
+                        payload,
+                        headers,
+                        verification,
+                        type -> checks.findReadingProblem(written, type, verification.notes()));
             }
             return headers;
         } catch (IllegalArgumentException invalid) {
@@ -70,17 +90,43 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
         }
     }
 
+    private void requireReadable(
+            String topic,
+            Object payload,
+            Map<String, String> headers,
+            Verification verification,
+            Function<Type, @Nullable String> tryReading) {
+        String subject = "A message to the topic \"" + topic + "\"";
+        String problem = verification.loss();
+        for (Type type : messaging.typesSelectedBy(topic, headers)) {
+            boolean isChecked = type == payload.getClass() && verification.isReadable();
+            // A listener may also declare another class of the same name, which need not fit
+            if (problem == null && !isChecked && TypeNames.rawClass(type).isInstance(payload)) {
+                problem = tryReading.apply(type);
+            }
+        }
+        if (problem != null) {
+            messaging.policy().report(subject, problem);
+        } else if (!verification.isReadable() && !messaging.hasSubscriber(topic)) {
+            messaging
+                    .policy()
+                    .warnOnce(subject + " cannot be read back as "
+                            + payload.getClass().getName()
+                            + ". Its listeners must declare another class, or it becomes a dead letter.");
+        }
+    }
+
     private Body write(String topic, Object payload, int maxBytes) {
         byte[] bytes;
         try {
             Topics.requireValidName(topic);
-            bytes = write(payload);
+            bytes = payload == null || payload instanceof Body ? write(payload) : codec.writeAtMost(payload, maxBytes);
         } catch (Exception | LinkageError | StackOverflowError failure) {
             throw refusalFactory.create(
                     topic, Reason.INVALID, "It cannot be serialized: " + failure.getMessage(), failure);
         }
-        if (bytes.length > maxBytes) {
-            String detail = "It has " + bytes.length + " bytes, but the maximum is " + maxBytes
+        if (bytes == null || bytes.length > maxBytes) {
+            String detail = "It has more bytes than the maximum of " + maxBytes
                     + ". Publish a reference to the data instead of the data itself.";
             throw refusalFactory.create(topic, Reason.TOO_LARGE, detail, null);
         }

@@ -91,7 +91,7 @@ final class ListenerInvoker<T> {
 
     /** Whether {@link #refreshTypesFor} must be called before the entry is read. */
     boolean needsTypesFor(LogEntry entry) {
-        return reader.hasOtherName(entry.headers()) && !registeredTypes.isCurrentFor(entry);
+        return reader.hasOtherType(entry.headers()) && !registeredTypes.isCurrentFor(entry);
     }
 
     /** Reads the types that the listeners have registered, if the entry needs them. Blocks. */

@@ -1,6 +1,8 @@
 package io.coordination.durable;
 
 import io.coordination.causal.Subscriber;
+import io.coordination.causal.internal.ClassesHeader;
+import io.coordination.causal.internal.DeclaredType;
 import io.coordination.causal.internal.TypeNames;
 import java.time.Duration;
 import java.util.HashSet;
@@ -33,8 +35,8 @@ final class RegisteredTypes {
     /** Stores the types of this instance's listeners. Blocks. */
     void add(List<? extends Subscriber<?>> subscribers) {
         Map<String, Set<String>> typesByListener = new TreeMap<>();
-        subscribers.forEach(subscriber ->
-                typesByListener.put(subscriber.name(), Set.copyOf(TypeNames.declaredBy(subscriber.type()))));
+        subscribers.forEach(
+                subscriber -> typesByListener.put(subscriber.name(), new DeclaredType(subscriber.type()).names));
         typesByListener.values().removeIf(Set::isEmpty);
         if (!typesByListener.isEmpty()) {
             context.store().types().add(topic, typesByListener);
@@ -64,6 +66,7 @@ final class RegisteredTypes {
     }
 
     private static String typeOf(LogEntry entry) {
-        return entry.headers().getOrDefault(TypeNames.HEADER, "");
+        return entry.headers().getOrDefault(TypeNames.HEADER, "")
+                + entry.headers().getOrDefault(ClassesHeader.NAME, "");
     }
 }

@@ -10,6 +10,7 @@ import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,13 +34,19 @@ record DurableDefinition(
 
     private static final String NAMES = Headers.OWN_PREFIX + "names";
 
+    /** The length of one byte of UTF-8 after the journal has escaped it. */
+    private static final int MAX_ESCAPED_BYTES = 3;
+
     /** Every release fails to read this as a result, because the array is empty. */
     private static final StoredValues NOT_STORED = new StoredValues("[]", Headers.NONE);
 
     /** Serializes the arguments with the caller's context, unless no rollback needs them. */
     StoredValues writeArguments(List<? extends @Nullable Object> arguments) {
         if (rollback == null) {
-            return StoredValues.NONE;
+            return refuseFailure("arguments", "must be complete in their fingerprint. ", () -> {
+                report("arguments", context.codec().get().findUnwrittenValue(arguments));
+                return StoredValues.NONE;
+            });
         }
         StoredValues values = write("arguments", arguments, parameters);
         return refuseFailure(
@@ -123,24 +130,32 @@ record DurableDefinition(
 
     private StoredValues write(String part, List<? extends @Nullable Object> values, List<Parameter> declared) {
         ValueCodec codec = context.codec().get();
-        StoredValues stored =
-                new StoredValues(runCodec(part, () -> codec.write(values, Parameter.typesOf(declared))), Headers.NONE);
-        int size = stored.size();
-        if (size > context.settings().maximumSize()) {
+        int maxSize = context.settings().maximumSize();
+        StoredValues stored = runCodec(
+                        part,
+                        () -> Optional.ofNullable(
+                                codec.writeAtMost(values, Parameter.typesOf(declared), MAX_ESCAPED_BYTES * maxSize)))
+                .map(json -> new StoredValues(json, Headers.NONE))
+                .orElse(null);
+        if (stored == null || stored.size() > maxSize) {
             throw notStorable(
                     part,
-                    "must have at most " + context.settings().maximumSize() + " bytes as JSON, but had " + size
+                    "must have at most " + maxSize + " bytes as JSON, but had "
+                            + (stored == null ? "far more" : stored.size())
                             + ". Pass an id instead of the data, or raise coordination.operations.durable.maximum-size.",
                     null);
         }
         Verification verification = runCodec(part, () -> codec.verify(values, declared, stored.json()));
         return refuseFailure(part, "must stay unchanged in the journal. ", () -> {
-            String loss = verification.loss();
-            if (loss != null) {
-                context.typePolicy().report(subject(part), loss);
-            }
+            report(part, verification.loss());
             return stored.with(StoredValues.NOTES, verification.notes());
         });
+    }
+
+    private void report(String part, @Nullable String loss) {
+        if (loss != null) {
+            context.typePolicy().report(subject(part), loss);
+        }
     }
 
     private <T> T runCodec(String part, Supplier<T> call) {

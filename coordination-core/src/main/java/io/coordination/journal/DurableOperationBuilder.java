@@ -4,12 +4,11 @@ import io.coordination.Internal;
 import io.coordination.journal.internal.Parameter;
 import io.coordination.operation.Operation;
 import io.coordination.work.internal.TypePolicy;
+import io.coordination.work.internal.TypeProblems;
 import java.lang.reflect.Type;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +91,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
      * Registers the operation, so that this instance can run and recover it. Call this once, during application
      * startup.
      *
-     * @throws IllegalArgumentException if a name is already in use, or a type cannot be read from JSON or, with {@code
-     *     coordination.strict-types}, loses a field
+     * @throws IllegalArgumentException if a name is already in use, or a type cannot be read from JSON
      * @throws IllegalStateException if the application has no journal
      */
     public DurableOperation<A, R> register() {
@@ -105,7 +103,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
         if (resultType != Void.class) {
             codec.requireReadable(resultType);
         }
-        reportLostFields(codec, context.typePolicy());
+        reportProblems(codec, context.typePolicy());
         Objects.requireNonNull(components.journal());
         DurableDefinition definition = new DurableDefinition(
                 name, formerNames, parameters, resultType, rollback, codec.fingerprinter(parameters), context);
@@ -116,15 +114,12 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     }
 
     /** Without a rollback, the arguments are only written for their fingerprint, and never read. */
-    private void reportLostFields(ValueCodec codec, TypePolicy policy) {
-        Set<String> problems = new LinkedHashSet<>();
-        arguments
-                .types()
-                .forEach(type -> problems.addAll(
-                        rollback == null ? codec.findUnwrittenFields(type) : codec.findLostFields(type)));
-        problems.addAll(codec.findLostFields(resultType));
-        if (!problems.isEmpty()) {
-            policy.report("The durable operation \"" + name + "\"", String.join(" ", problems));
+    private void reportProblems(ValueCodec codec, TypePolicy policy) {
+        String subject = "The durable operation \"" + name + "\"";
+        for (Type type : arguments.types()) {
+            TypeProblems problems = codec.findProblems(type);
+            (rollback == null ? new TypeProblems(null, problems.ignoredFields()) : problems).report(subject, policy);
         }
+        codec.findProblems(resultType).report(subject, policy);
     }
 }

@@ -67,6 +67,7 @@ record StoredValues(String json, Headers headers) {
     /** Whether a step was called with the same arguments. */
     static boolean hasSameArguments(StoredStep step, Fingerprint fingerprint) {
         return step.intent().fingerprint().equals(fingerprint.exact())
+                || fingerprint.matchesPortable().test(step.intent().fingerprint())
                 || fingerprint.matchesPortable().test(ofCall(step).header(FINGERPRINT));
     }
 

@@ -4,6 +4,7 @@ import io.coordination.Internal;
 import io.coordination.journal.internal.Fingerprint;
 import io.coordination.journal.internal.Parameter;
 import io.coordination.work.internal.IncompatibleValueException;
+import io.coordination.work.internal.TypeProblems;
 import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -22,18 +23,22 @@ public interface ValueCodec {
     /** Throws an exception if values of the given type cannot be deserialized. */
     void requireReadable(Type type);
 
-    /** {@return the fields of a type that are not written, each with its remedy} */
-    default List<String> findUnwrittenFields(Type type) {
-        return List.of();
+    default TypeProblems findProblems(Type type) {
+        return TypeProblems.NONE;
     }
 
-    /** {@return the fields of a type that are not written or not read, each with its remedy} */
-    default List<String> findLostFields(Type type) {
-        return List.of();
+    /** {@return a value that is left out of the JSON, and so of the fingerprint, or null if there is none} */
+    default @Nullable String findUnwrittenValue(List<? extends @Nullable Object> values) {
+        return null;
     }
 
     /** {@return the values as a JSON array in ASCII} */
     String write(List<? extends @Nullable Object> values, List<Type> types);
+
+    /** Like {@link #write}, but may stop and return null if the text is longer than the limit. */
+    default @Nullable String writeAtMost(List<? extends @Nullable Object> values, List<Type> types, int maxLength) {
+        return write(values, types);
+    }
 
     /**
      * Reads values back that have just been written, and compares the objects. Throws an exception if even their JSON

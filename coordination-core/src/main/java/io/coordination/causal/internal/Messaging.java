@@ -25,7 +25,7 @@ public final class Messaging {
 
     private final TypePolicy policy;
     private final WorkContext context;
-    private final Map<String, List<String>> declaredNamesByTopic = new ConcurrentHashMap<>();
+    private final Map<String, List<DeclaredType>> typesByTopic = new ConcurrentHashMap<>();
 
     public Messaging(TypePolicy policy, WorkContext context) {
         this.policy = policy;
@@ -47,21 +47,35 @@ public final class Messaging {
 
     /** Records the type of a subscriber. Returns an action that removes it. */
     public Runnable declare(String topic, Type type) {
-        List<String> names = TypeNames.declaredBy(type);
-        update(topic, declared -> declared.addAll(names));
-        return () -> update(topic, declared -> names.forEach(declared::remove));
+        DeclaredType added = new DeclaredType(type);
+        update(topic, declared -> declared.add(added));
+        return () -> update(topic, declared -> declared.remove(added));
     }
 
-    private void update(String topic, Consumer<List<String>> change) {
-        declaredNamesByTopic.compute(topic, (key, previous) -> {
-            List<String> declared = new ArrayList<>(previous == null ? List.of() : previous);
+    private void update(String topic, Consumer<List<DeclaredType>> change) {
+        typesByTopic.compute(topic, (key, previous) -> {
+            List<DeclaredType> declared = new ArrayList<>(previous == null ? List.of() : previous);
             change.accept(declared);
             return declared.isEmpty() ? null : declared;
         });
     }
 
+    public boolean hasSubscriber(String topic) {
+        return typesByTopic.containsKey(topic);
+    }
+
     /** Whether a subscriber on this instance declares one of the type names. */
     public boolean isDeclared(String topic, List<String> names) {
-        return !Collections.disjoint(declaredNamesByTopic.getOrDefault(topic, List.of()), names);
+        return typesByTopic.getOrDefault(topic, List.of()).stream()
+                .anyMatch(declared -> !Collections.disjoint(declared.names, names));
+    }
+
+    /** Returns the types of this instance's subscribers that a message selects by its names. */
+    public List<Type> typesSelectedBy(String topic, Map<String, String> headers) {
+        return typesByTopic.getOrDefault(topic, List.of()).stream()
+                .filter(declared -> declared.isSelectedBy(headers))
+                .map(declared -> declared.type)
+                .distinct()
+                .toList();
     }
 }

@@ -1,9 +1,9 @@
 package io.coordination.causal.internal;
 
 import io.coordination.channel.Body;
+import io.coordination.work.internal.TypeProblems;
 import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the parts of a payload that a codec loses or invents. Thread-safe. */
@@ -23,8 +23,11 @@ public interface PayloadChecks {
     /** Reads a payload with null or zero in place of the parts that cannot be read. */
     Object readPartially(Body payload, Type type) throws Exception;
 
-    /** Returns the reasons why values of a declared type would not arrive unchanged, each with its remedy. */
-    List<String> findProblems(Type type);
+    /** Returns why a listener of this type could not read a payload that has just been written, or null if it can. */
+    @Nullable
+    String findReadingProblem(Body payload, Type type, String notes);
+
+    TypeProblems findProblems(Type type);
 
     /**
      * A payload that was read.

@@ -5,9 +5,9 @@ import io.coordination.causal.Subscriber;
 import io.coordination.channel.Body;
 import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.IncompatibleValueException;
+import io.coordination.work.internal.TypePolicy;
 import java.lang.reflect.Type;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +23,7 @@ public final class PayloadReader {
     private final Subscriber<?> subscriber;
     private final PayloadCodec codec;
     private final Messaging messaging;
+    private final DeclaredType declaredType;
     private final List<String> declaredNames;
     private final List<String> supertypeNames;
 
@@ -37,6 +38,7 @@ public final class PayloadReader {
         this.subscriber = subscriber;
         this.codec = codec;
         this.messaging = messaging;
+        this.declaredType = new DeclaredType(subscriber.type());
         this.declaredNames = TypeNames.declaredBy(subscriber.type());
         this.supertypeNames = TypeNames.withSupertypes(subscriber.type());
         this.hasOtherType = codec.otherTypesFilter(subscriber.type(), topicTypes);
@@ -47,8 +49,12 @@ public final class PayloadReader {
                         .toList());
     }
 
-    /** Whether the message and the subscriber's type both have names, and share none. */
-    public boolean hasOtherName(Headers headers) {
+    /** Whether the headers name another type than the subscriber's, which may be that of another version. */
+    public boolean hasOtherType(Headers headers) {
+        return hasOtherName(headers) || declaredType.findMismatch(headers) != null;
+    }
+
+    private boolean hasOtherName(Headers headers) {
         List<String> names = TypeNames.in(headers);
         return !names.isEmpty() && !declaredNames.isEmpty() && Collections.disjoint(names, declaredNames);
     }
@@ -66,6 +72,10 @@ public final class PayloadReader {
         if (hasOtherName(headers)) {
             return readOtherName(payload, headers, registered);
         }
+        DeclaredType.Mismatch mismatch = declaredType.findMismatch(headers);
+        if (mismatch != null && skips(mismatch, headers, registered)) {
+            return null;
+        }
         boolean isNamed = !headers.getOrDefault(TypeNames.HEADER, "").isEmpty();
         if (isNamed && !declaredNames.isEmpty()) {
             return matches(hasOtherTypeOfSameName, payload) ? null : requireUnchanged(check(payload, headers));
@@ -82,37 +92,79 @@ public final class PayloadReader {
         return reading.value();
     }
 
+    /** Decides about a namesake, or a generic type with other contents. */
+    private boolean skips(DeclaredType.Mismatch mismatch, Headers headers, Map<String, Set<String>> registered) {
+        TypePolicy policy = messaging.policy();
+        String problem = subject() + " declares " + subscriber.type().getTypeName() + ", but a message has "
+                + mismatch.found() + " in the place of " + mismatch.declared().getSimpleName() + ". ";
+        if (!policy.isStrict()) {
+            policy.warnOnce(problem
+                    + "It may read that as its own type. Set coordination.strict-types=true to skip such messages.");
+        } else if (!mismatch.isNamesake()) {
+            List<String> names = mismatch.found().stream()
+                    .map(entry -> DeclaredType.ARGUMENT + ClassesHeader.nameOf(entry))
+                    .toList();
+            List<String> supertypes = TypeNames.withSupertypes(mismatch.declared()).stream()
+                    .map(DeclaredType.ARGUMENT::concat)
+                    .toList();
+            skipUnlessRenamed(
+                    names,
+                    wasDeclared(names, supertypes, registered),
+                    hasListener(names, registered)
+                            || !messaging
+                                    .typesSelectedBy(subscriber.topic(), headers)
+                                    .isEmpty());
+        } else if (messaging.typesSelectedBy(subscriber.topic(), headers).isEmpty()) {
+            policy.warnOnce(
+                    problem
+                            + "It skips such messages. If both classes stand for the same message, annotate one with @MessageType.");
+        }
+        return policy.isStrict();
+    }
+
     private @Nullable Object readOtherName(Body payload, Headers headers, Map<String, Set<String>> registered)
             throws Exception {
         List<String> names = TypeNames.in(headers);
-        boolean isStrict = messaging.policy().isStrict();
-        boolean isDeclaredHere = messaging.isDeclared(subscriber.topic(), names);
-        Set<String> formerlyDeclared = new HashSet<>(registered.getOrDefault(subscriber.name(), Set.of()));
-        // A listener that has declared a supertype before now wants only some of its subtypes
-        supertypeNames.forEach(formerlyDeclared::remove);
-        if (!isDeclaredHere && !Collections.disjoint(formerlyDeclared, names)) {
-            if (isStrict) {
-                throw new IncompatibleValueException(
-                        "Another version of the listener declares the type " + names.get(0) + ", but this one declares "
-                                + declaredNames.get(0) + ". " + renameAdvice(names)
-                                + " If the listener no longer handles that type, give the listener a new name.",
-                        null);
-            }
-            return requireUnchanged(check(payload, headers));
-        }
-        boolean hasListener = isDeclaredHere
-                || headers.containsKey(Messaging.DECLARED_HEADER)
-                || registered.values().stream().anyMatch(declared -> !Collections.disjoint(declared, names));
-        if (isStrict) {
-            if (!hasListener) {
-                messaging
-                        .policy()
-                        .warnOnce("No known listener of the topic \"" + subscriber.topic() + "\" declares the type "
-                                + names.get(0) + ", so its messages are skipped. " + renameAdvice(names));
-            }
+        boolean wasDeclared = wasDeclared(names, supertypeNames, registered);
+        boolean hasListener = headers.containsKey(Messaging.DECLARED_HEADER) || hasListener(names, registered);
+        if (messaging.policy().isStrict()) {
+            skipUnlessRenamed(names, wasDeclared, hasListener);
             return null;
         }
+        if (wasDeclared) {
+            return requireUnchanged(check(payload, headers));
+        }
         return matches(hasOtherType, payload) ? null : readAsOtherClass(payload, headers, hasListener);
+    }
+
+    /** A listener that has declared a supertype before now wants only some of its subtypes. */
+    private boolean wasDeclared(List<String> names, List<String> supertypes, Map<String, Set<String>> registered) {
+        return !messaging.isDeclared(subscriber.topic(), names)
+                && registered.getOrDefault(subscriber.name(), Set.of()).stream()
+                        .anyMatch(former -> names.contains(former) && !supertypes.contains(former));
+    }
+
+    private boolean hasListener(List<String> names, Map<String, Set<String>> registered) {
+        return messaging.isDeclared(subscriber.topic(), names)
+                || registered.values().stream().anyMatch(declared -> !Collections.disjoint(declared, names));
+    }
+
+    private void skipUnlessRenamed(List<String> names, boolean wasDeclared, boolean hasListener) {
+        String name = names.get(0).substring(names.get(0).startsWith(DeclaredType.ARGUMENT) ? 1 : 0);
+        String advice = "If the class was renamed, annotate it with @MessageType(formerNames = \"" + name + "\").";
+        if (wasDeclared) {
+            throw new IncompatibleValueException(
+                    "Another version of the listener declares the type " + name + ", but this one declares "
+                            + subscriber.type().getTypeName() + ". " + advice
+                            + " If the listener no longer handles that type, give the listener a new name.",
+                    null);
+        }
+        if (!hasListener) {
+            messaging
+                    .policy()
+                    .warnOnce("No known listener of the topic \"" + subscriber.topic() + "\" declares the type " + name
+                            + ", so its messages are skipped. " + advice);
+        }
     }
 
     /** Released programs may read a payload as another class on purpose. */
@@ -185,9 +237,5 @@ public final class PayloadReader {
 
     private String subject() {
         return "The listener \"" + subscriber.name() + "\"";
-    }
-
-    private static String renameAdvice(List<String> names) {
-        return "If the class was renamed, annotate it with @MessageType(formerNames = \"" + names.get(0) + "\").";
     }
 }

@@ -33,14 +33,24 @@ public final class TypeNames {
     private static final List<String> UNNAMED_PACKAGES =
             List.of("java.", "javax.", "jdk.", "sun.", "kotlin.", "com.fasterxml.jackson.", "tools.jackson.");
 
+    private static final ClassValue<List<Class<?>>> NAMED_SUPERTYPES = new ClassValue<>() {
+        @Override
+        protected List<Class<?>> computeValue(Class<?> type) {
+            Set<Class<?>> named = new LinkedHashSet<>();
+            if (!Map.class.isAssignableFrom(type)) {
+                collect(type, named);
+            }
+            return List.copyOf(named);
+        }
+    };
+
     private static final ClassValue<List<String>> WITH_SUPERTYPES = new ClassValue<>() {
         @Override
         protected List<String> computeValue(Class<?> type) {
-            Set<String> names = new LinkedHashSet<>();
-            if (!Map.class.isAssignableFrom(type)) {
-                collect(type, names);
-            }
-            return List.copyOf(names);
+            return namedSupertypes(type).stream()
+                    .flatMap(named -> ownNames(named).stream())
+                    .distinct()
+                    .toList();
         }
     };
 
@@ -110,7 +120,7 @@ public final class TypeNames {
         return names.apply(raw);
     }
 
-    private static Class<?> rawClass(Type type) {
+    public static Class<?> rawClass(Type type) {
         if (type instanceof ParameterizedType generic) {
             return rawClass(generic.getRawType());
         }
@@ -124,12 +134,19 @@ public final class TypeNames {
         return names.stream().map(name -> name + ELEMENTS_SUFFIX).toList();
     }
 
-    private static void collect(@Nullable Class<?> type, Set<String> names) {
+    /** Includes the class itself, if it has a name. */
+    static List<Class<?>> namedSupertypes(Class<?> type) {
+        return NAMED_SUPERTYPES.get(type);
+    }
+
+    private static void collect(@Nullable Class<?> type, Set<Class<?>> named) {
         if (type != null) {
-            names.addAll(ownNames(type));
-            collect(type.getSuperclass(), names);
+            if (!ownNames(type).isEmpty()) {
+                named.add(type);
+            }
+            collect(type.getSuperclass(), named);
             for (Class<?> implemented : type.getInterfaces()) {
-                collect(implemented, names);
+                collect(implemented, named);
             }
         }
     }

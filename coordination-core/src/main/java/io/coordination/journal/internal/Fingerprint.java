@@ -7,6 +7,6 @@ import java.util.function.Predicate;
  *
  * @param exact the fingerprint that every release stores and compares
  * @param portable a second one for versions of the application with other fields or parameters; may be empty
- * @param matchesPortable tests whether the portable fingerprint of another version stands for the same arguments
+ * @param matchesPortable tests whether a stored fingerprint, from another version or another language, stands for the same arguments
  */
 public record Fingerprint(String exact, String portable, Predicate<String> matchesPortable) {}

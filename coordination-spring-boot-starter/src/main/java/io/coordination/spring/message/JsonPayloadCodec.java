@@ -44,6 +44,13 @@ public final class JsonPayloadCodec implements PayloadCodec {
         return delegate.write(value);
     }
 
+    /** @hidden */
+    @Internal
+    @Override
+    public byte @Nullable [] writeAtMost(Object value, int maxBytes) throws Exception {
+        return delegate.writeAtMost(value, maxBytes);
+    }
+
     /**
      * {@inheritDoc}
      *

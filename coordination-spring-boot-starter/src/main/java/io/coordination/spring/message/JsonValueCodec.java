@@ -3,11 +3,13 @@ package io.coordination.spring.message;
 import io.coordination.journal.ValueCodec;
 import io.coordination.journal.internal.Fingerprint;
 import io.coordination.journal.internal.Parameter;
+import io.coordination.spring.internal.context.DefaultLocale;
 import io.coordination.spring.internal.json.Fingerprints;
 import io.coordination.spring.internal.json.JsonValues;
 import io.coordination.spring.internal.json.Mapper;
 import io.coordination.spring.internal.json.Mapper.ResolvedType;
 import io.coordination.work.internal.IncompatibleValueException;
+import io.coordination.work.internal.TypeProblems;
 import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -15,9 +17,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -29,6 +33,9 @@ final class JsonValueCodec implements ValueCodec {
 
     /** The notes of the journal leave out this mark, because the JSON of all its values was verified. */
     private static final char VERIFIED = 'v';
+
+    /** Cancels that mark, for a value with a droppable field that comes back changed. */
+    private static final String CHANGING = "-";
 
     private final Mapper mapper;
 
@@ -60,7 +67,7 @@ final class JsonValueCodec implements ValueCodec {
             requireInstantiable(type.content(), seen);
             return;
         }
-        Exception failure = mapper.findDefinitionFailure(declared);
+        Exception failure = mapper.findDefinitionFailure(declared, "{}");
         if (failure != null) {
             throw unreadableTypeException(type, failure);
         }
@@ -82,22 +89,37 @@ final class JsonValueCodec implements ValueCodec {
     }
 
     @Override
-    public List<String> findUnwrittenFields(Type type) {
-        return values.findUnwrittenFields(type);
+    public TypeProblems findProblems(Type type) {
+        return values.findProblems(type);
     }
 
     @Override
-    public List<String> findLostFields(Type type) {
-        return values.findLostFields(type);
+    public @Nullable String findUnwrittenValue(List<? extends @Nullable Object> elements) {
+        return elements.stream()
+                .filter(Objects::nonNull)
+                .flatMap(element -> Stream.ofNullable(values.findUnwrittenValue(element)))
+                .findFirst()
+                .orElse(null);
     }
 
     @Override
     public String write(List<? extends @Nullable Object> elements, List<Type> types) {
-        return new String(mapper.write(elements), StandardCharsets.UTF_8);
+        return Objects.requireNonNull(writeAtMost(elements, types, Integer.MAX_VALUE));
+    }
+
+    @Override
+    public @Nullable String writeAtMost(List<? extends @Nullable Object> elements, List<Type> types, int maxLength) {
+        byte[] json = DefaultLocale.call(() -> mapper.writeAtMost(elements, maxLength));
+        return json == null ? null : new String(json, StandardCharsets.UTF_8);
     }
 
     @Override
     public Verification verify(List<? extends @Nullable Object> elements, List<Parameter> parameters, String text) {
+        return DefaultLocale.call(() -> verifyEach(elements, parameters, text));
+    }
+
+    private Verification verifyEach(
+            List<? extends @Nullable Object> elements, List<Parameter> parameters, String text) {
         List<byte[]> json = splitArray(text, parameters);
         List<String> notes = new ArrayList<>();
         String loss = null;
@@ -112,14 +134,18 @@ final class JsonValueCodec implements ValueCodec {
                             parameter.type(),
                             json.get(i),
                             JsonValues.MAX_NOTES_LENGTH / parameters.size());
-            notes.add(StringUtils.trimLeadingCharacter(verification.notes(), VERIFIED));
+            boolean changesWhenRead = element != null
+                    && verification.loss() == null
+                    && verification.notes().indexOf(VERIFIED) != 0;
+            notes.add((changesWhenRead ? CHANGING : "")
+                    + StringUtils.trimLeadingCharacter(verification.notes(), VERIFIED));
             loss = loss == null ? verification.loss() : loss;
         }
         String joinedNotes = StringUtils.trimTrailingCharacter(String.join(" ", notes), ' ');
         if (loss != null) {
             requireSameJson(elements, readEach(text, parameters, joinedNotes, change -> {}), text, loss);
         }
-        return new Verification(joinedNotes, loss);
+        return new Verification(joinedNotes, loss, true);
     }
 
     /** Every release refuses values whose JSON changes. Readers rely on that when they compare the JSON. */

@@ -1,11 +1,13 @@
 package io.coordination.spring.message;
 
+import io.coordination.Internal;
 import io.coordination.causal.PayloadCodec;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** Writes strings as UTF-8 and byte arrays unchanged. Intended for applications without a JSON mapper. Thread-safe. */
 public final class PlainPayloadCodec implements PayloadCodec {
@@ -28,6 +30,14 @@ public final class PlainPayloadCodec implements PayloadCodec {
             return bytes;
         }
         throw unsupported("A payload of type " + value.getClass().getName() + " cannot be written");
+    }
+
+    /** @hidden */
+    @Internal
+    @Override
+    public byte @Nullable [] writeAtMost(Object value, int maxBytes) throws Exception {
+        int length = value instanceof byte[] bytes ? bytes.length : value instanceof String text ? text.length() : 0;
+        return length > maxBytes ? null : PayloadCodec.super.writeAtMost(value, maxBytes);
     }
 
     /**

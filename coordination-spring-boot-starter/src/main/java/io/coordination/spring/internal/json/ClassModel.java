@@ -1,12 +1,9 @@
 package io.coordination.spring.internal.json;
 
-import com.fasterxml.jackson.annotation.JacksonInject;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
-import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.coordination.annotation.Droppable;
 import java.io.Serializable;
 import java.lang.reflect.AnnotatedElement;
@@ -20,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 
 /** The fields of the application's classes, and what Jackson writes of them. Thread-safe. */
@@ -36,12 +35,9 @@ final class ClassModel {
 
     private static final List<String> PLATFORM_PACKAGES = List.of("java.", "javax.", "jdk.", "sun.", "kotlin.");
 
-    private static final ClassValue<Boolean> IS_PLATFORM = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return type.isPrimitive() || PLATFORM_PACKAGES.stream().anyMatch(type.getName()::startsWith);
-        }
-    };
+    /** Jackson restores the fields with these annotations, although they are no property. */
+    private static final Set<String> RESTORED =
+            Set.of("JsonBackReference", "JacksonInject", "JsonAnyGetter", "JsonUnwrapped");
 
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
@@ -59,14 +55,16 @@ final class ClassModel {
 
     private final Mapper mapper;
     private final Map<Class<?>, Optional<Map<String, String>>> writtenProperties = new ConcurrentHashMap<>();
-    private final Map<Type, Boolean> hasUntypedValues = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Map<Field, String>> propertiesByField = new ConcurrentHashMap<>();
+    private final Map<Class<?>, List<Field>> unwrittenFields = new ConcurrentHashMap<>();
+    private final Map<Type, Boolean> hasUntypedValues = new ConcurrentReferenceHashMap<>();
 
     ClassModel(Mapper mapper) {
         this.mapper = mapper;
     }
 
     static boolean isPlatform(Class<?> type) {
-        return IS_PLATFORM.get(type);
+        return type.isPrimitive() || PLATFORM_PACKAGES.stream().anyMatch(type.getName()::startsWith);
     }
 
     /** Returns the accessible fields whose values must not be lost. */
@@ -85,7 +83,19 @@ final class ClassModel {
 
     /** Whether Jackson writes the class property by property, and not with a serializer of its own. */
     boolean isBean(Class<?> type) {
-        return !propertiesOf(type).isEmpty();
+        return writtenProperties.computeIfAbsent(type, this::readProperties).isPresent();
+    }
+
+    /** Returns the name in JSON of each field that a getter of its name, or Jackson itself, writes. */
+    Map<Field, String> propertiesByField(Class<?> type) {
+        return propertiesByField.computeIfAbsent(type, key -> {
+            Map<Field, String> names = new LinkedHashMap<>();
+            propertiesOf(type)
+                    .forEach((name, member) -> fieldsOf(type).stream()
+                            .filter(field -> isAccessor(member, field))
+                            .forEach(field -> names.put(field, name)));
+            return names;
+        });
     }
 
     private Map<String, String> propertiesOf(Class<?> type) {
@@ -163,16 +173,16 @@ final class ClassModel {
      * so only the annotations count then.
      */
     List<Field> unwrittenFieldsOf(Class<?> type) {
-        if (!isBean(type)) {
-            return List.of();
-        }
-        List<Field> fields = fieldsOf(type);
+        return isBean(type) ? unwrittenFields.computeIfAbsent(type, this::findUnwrittenFields) : List.of();
+    }
+
+    private List<Field> findUnwrittenFields(Class<?> type) {
         Collection<String> members = propertiesOf(type).values();
         boolean isEachMemberKnown = members.stream().allMatch(member -> isBackedByField(member, type))
                 && Stream.of(type.getMethods()).noneMatch(method -> method.isAnnotationPresent(JsonAnyGetter.class));
-        return fields.stream()
-                .filter(field -> members.stream().noneMatch(member -> isAccessor(member, field)))
-                .filter(field -> isHidden(field) || (isEachMemberKnown && !hasJacksonAnnotation(field, type)))
+        return fieldsOf(type).stream()
+                .filter(field -> !propertiesByField(type).containsKey(field))
+                .filter(field -> isHidden(field) || (isEachMemberKnown && !hasAnnotation(field, type, RESTORED)))
                 .toList();
     }
 
@@ -195,14 +205,14 @@ final class ClassModel {
         return property != null && property.access() == access;
     }
 
-    /** Jackson restores some fields that it does not write, such as a back reference. */
-    private static boolean hasJacksonAnnotation(Field field, Class<?> type) {
+    /** @param names the simple names of annotations, which Jackson 2 and 3 have in different packages */
+    static boolean hasAnnotation(Field field, Class<?> type, Set<String> names) {
         return Stream.<AnnotatedElement>concat(
                         Stream.of(field),
                         Stream.of(type.getMethods()).filter(method -> isAccessor(method.getName(), field)))
-                .anyMatch(member -> Stream.of(
-                                JsonBackReference.class, JacksonInject.class, JsonAnyGetter.class, JsonUnwrapped.class)
-                        .anyMatch(member::isAnnotationPresent));
+                .flatMap(member -> Stream.of(member.getAnnotations()))
+                .anyMatch(
+                        annotation -> names.contains(annotation.annotationType().getSimpleName()));
     }
 
     private static boolean isBackedByField(String member, Class<?> type) {

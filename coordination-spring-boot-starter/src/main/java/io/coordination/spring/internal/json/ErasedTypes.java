@@ -1,14 +1,10 @@
 package io.coordination.spring.internal.json;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.coordination.causal.internal.PayloadShape;
 import java.lang.reflect.Field;
-import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
-import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -24,21 +20,8 @@ final class ErasedTypes {
 
     static boolean isErased(@Nullable Member property) {
         return property instanceof Method getter
-                ? hasTypeVariable(getter.getGenericReturnType())
-                : property instanceof Field field && hasTypeVariable(field.getGenericType());
-    }
-
-    private static boolean hasTypeVariable(Type type) {
-        if (type instanceof ParameterizedType generic) {
-            return Arrays.stream(generic.getActualTypeArguments()).anyMatch(ErasedTypes::hasTypeVariable);
-        }
-        if (type instanceof WildcardType wildcard) {
-            return hasTypeVariable(wildcard.getUpperBounds()[0]);
-        }
-        if (type instanceof GenericArrayType array) {
-            return hasTypeVariable(array.getGenericComponentType());
-        }
-        return type instanceof TypeVariable;
+                ? PayloadShape.hasTypeVariable(getter.getGenericReturnType())
+                : property instanceof Field field && PayloadShape.hasTypeVariable(field.getGenericType());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.coordination.spring.internal.json;
 import io.coordination.journal.internal.Fingerprint;
 import io.coordination.journal.internal.Parameter;
 import io.coordination.runtime.internal.Digests;
+import io.coordination.spring.internal.context.DefaultLocale;
 import java.nio.charset.StandardCharsets;
 import java.time.Year;
 import java.util.ArrayList;
@@ -77,11 +78,16 @@ public final class Fingerprints {
         return arguments -> {
             Object json = toPlainJson(arguments);
             String byName = digestByName(json, parameters);
+            String exact = digest(canonicalForm(json, Objects::isNull));
+            // Release 0.4 compares the fingerprint in the language of the request
+            String neutral = DefaultLocale.isOverridden() ? DefaultLocale.call(() -> exact(arguments)) : exact;
             return new Fingerprint(
-                    digest(canonicalForm(json, Objects::isNull)), types + ":" + byName + ":" + storedNames, stored -> {
+                    exact,
+                    types + ":" + byName + ":" + storedNames + (neutral.equals(exact) ? "" : ":" + neutral),
+                    stored -> {
                         String[] parts = stored.split(":", -1);
-                        if (parts.length != 3 || parts[0].equals(types)) {
-                            return false;
+                        if (parts.length < 3 || parts[0].equals(types)) {
+                            return parts[parts.length - 1].equals(neutral);
                         }
                         Set<String> newNames = new HashSet<>(names);
                         newNames.removeAll(PlainJson.splitHashes(parts[2]));

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** The counterpart of {@link Jackson3Inspection}. */
@@ -116,9 +117,11 @@ final class Jackson2Inspection {
 
     static @Nullable Map<String, String> writtenProperties(ObjectMapper mapper, Class<?> type) throws IOException {
         Map<String, String> members = new LinkedHashMap<>();
+        AtomicBoolean isBean = new AtomicBoolean();
         mapper.acceptJsonFormatVisitor(type, new JsonFormatVisitorWrapper.Base() {
             @Override
             public JsonObjectFormatVisitor expectObjectFormat(JavaType visited) {
+                isBean.set(visited.hasRawClass(type));
                 return new JsonObjectFormatVisitor.Base(getProvider()) {
                     @Override
                     public void property(BeanProperty property) {
@@ -136,6 +139,6 @@ final class Jackson2Inspection {
                 };
             }
         });
-        return members.isEmpty() ? null : members;
+        return members.isEmpty() && !isBean.get() ? null : members;
     }
 }

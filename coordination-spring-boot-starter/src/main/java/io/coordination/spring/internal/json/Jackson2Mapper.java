@@ -3,7 +3,6 @@ package io.coordination.spring.internal.json;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -30,8 +29,8 @@ import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.DefaultSerializerProvider;
-import io.coordination.channel.Body;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -42,9 +41,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.function.ThrowingSupplier;
 
 /** A {@link Mapper} for Jackson 2. Jackson's checked exceptions are wrapped in an {@code UncheckedIOException}. */
 public final class Jackson2Mapper implements Mapper {
@@ -164,21 +163,16 @@ public final class Jackson2Mapper implements Mapper {
     }
 
     @Override
-    public byte[] write(Object value) {
-        try {
-            return mapper.writeValueAsBytes(value);
-        } catch (IOException e) {
-            throw toUnchecked(e);
-        }
+    public void write(Object value, OutputStream output) {
+        unchecked(() -> {
+            mapper.writeValue(output, value);
+            return output;
+        });
     }
 
     @Override
     public @Nullable Object read(byte[] array, int offset, int length, Type type) {
-        try {
-            return mapper.readValue(array, offset, length, mapper.constructType(type));
-        } catch (IOException e) {
-            throw toUnchecked(e);
-        }
+        return unchecked(() -> mapper.readValue(array, offset, length, mapper.constructType(type)));
     }
 
     @Override
@@ -186,26 +180,18 @@ public final class Jackson2Mapper implements Mapper {
             byte[] json, Type type, List<@Nullable Class<?>> scalarClasses, Set<String> unknownProperties) {
         ObjectReader reader = mapper.readerFor(mapper.constructType(type))
                 .withAttribute(Jackson2Inspection.UnknownProperties.class, unknownProperties);
-        try {
-            return scalarClasses.isEmpty()
-                    ? reader.readValue(json)
-                    : reader.readValue(Jackson2Inspection.convertScalars(mapper, json, scalarClasses)
-                            .asParser(mapper));
-        } catch (IOException e) {
-            throw toUnchecked(e);
-        }
+        return unchecked(() -> scalarClasses.isEmpty()
+                ? reader.readValue(json)
+                : reader.readValue(Jackson2Inspection.convertScalars(mapper, json, scalarClasses)
+                        .asParser(mapper)));
     }
 
     @Override
     public @Nullable Object readPartially(byte[] json, Type type) {
-        try {
-            return mapper.readerFor(mapper.constructType(type))
-                    .with(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-                    .without(DeserializationFeature.FAIL_ON_INVALID_SUBTYPE)
-                    .readValue(json);
-        } catch (IOException e) {
-            throw toUnchecked(e);
-        }
+        return unchecked(() -> mapper.readerFor(mapper.constructType(type))
+                .with(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+                .without(DeserializationFeature.FAIL_ON_INVALID_SUBTYPE)
+                .readValue(json));
     }
 
     @Override
@@ -220,41 +206,16 @@ public final class Jackson2Mapper implements Mapper {
 
     @Override
     public @Nullable Map<String, String> writtenProperties(Class<?> type) {
-        try {
-            return Jackson2Inspection.writtenProperties(mapper, type);
-        } catch (IOException e) {
-            throw toUnchecked(e);
-        }
+        return unchecked(() -> Jackson2Inspection.writtenProperties(mapper, type));
     }
 
     @Override
     public @Nullable Object readPlain(byte[] json) {
-        try {
-            return PLAIN_READER.readValue(json);
-        } catch (IOException e) {
-            throw toUnchecked(e);
-        }
+        return unchecked(() -> PLAIN_READER.readValue(json));
     }
 
-    @Override
-    public boolean hasProperty(Body json, Predicate<String> propertyName) {
-        try (JsonParser parser = mapper.createParser(json.array(), json.offset(), json.length())) {
-            parser.nextToken();
-            for (String next = parser.nextFieldName(); next != null; next = parser.nextFieldName()) {
-                if (propertyName.test(next)) {
-                    return true;
-                }
-                parser.nextToken();
-                parser.skipChildren();
-            }
-        } catch (IOException e) {
-            throw toUnchecked(e);
-        }
-        return false;
-    }
-
-    private static UncheckedIOException toUnchecked(IOException failure) {
-        return new UncheckedIOException(failure.getMessage(), failure);
+    private static <T extends @Nullable Object> T unchecked(ThrowingSupplier<T> call) {
+        return call.get((message, failure) -> new UncheckedIOException(message, (IOException) failure));
     }
 
     @Override
@@ -302,12 +263,12 @@ public final class Jackson2Mapper implements Mapper {
     }
 
     @Override
-    public @Nullable Exception findDefinitionFailure(Type type) {
+    public @Nullable Exception findDefinitionFailure(Type type, String json) {
         try {
-            mapper.readValue("{}", mapper.constructType(type));
+            mapper.readValue(json, mapper.constructType(type));
             return null;
         } catch (IOException | RuntimeException failure) {
-            // Other failures are caused by the empty test input
+
             return failure instanceof InvalidDefinitionException ? failure : null;
         }
     }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -114,9 +115,11 @@ final class Jackson3Inspection {
 
     static @Nullable Map<String, String> writtenProperties(JsonMapper mapper, Class<?> type) {
         Map<String, String> members = new LinkedHashMap<>();
+        AtomicBoolean isBean = new AtomicBoolean();
         mapper.acceptJsonFormatVisitor(type, new JsonFormatVisitorWrapper.Base() {
             @Override
             public JsonObjectFormatVisitor expectObjectFormat(JavaType visited) {
+                isBean.set(visited.hasRawClass(type));
                 return new JsonObjectFormatVisitor.Base(getContext()) {
                     @Override
                     public void property(BeanProperty property) {
@@ -134,6 +137,6 @@ final class Jackson3Inspection {
                 };
             }
         });
-        return members.isEmpty() ? null : members;
+        return members.isEmpty() && !isBean.get() ? null : members;
     }
 }

@@ -1,7 +1,7 @@
 package io.coordination.spring.internal.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import io.coordination.channel.Body;
+import java.io.OutputStream;
 import java.lang.reflect.Type;
 import java.time.Month;
 import java.util.ArrayList;
@@ -11,12 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationFeature;
@@ -49,12 +48,16 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
 public final class Jackson3Mapper implements Mapper {
 
     private final JsonMapper mapper;
+    private final SingletonSupplier<JsonMapper> settingFinalFields;
 
     /** The application's setting, which the fingerprints of earlier releases depend on. */
     private final boolean writesContextTimeZone;
 
     private Jackson3Mapper(JsonMapper.Builder builder, boolean writesContextTimeZone) {
         this.mapper = builder.build();
+        this.settingFinalFields = SingletonSupplier.of(() -> mapper.rebuild()
+                .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+                .build());
         this.writesContextTimeZone = writesContextTimeZone;
     }
 
@@ -144,23 +147,33 @@ public final class Jackson3Mapper implements Mapper {
     }
 
     @Override
-    public byte[] write(Object value) {
-        return mapper.writeValueAsBytes(value);
+    public void write(Object value, OutputStream output) {
+        mapper.writeValue(output, value);
     }
 
     @Override
     public @Nullable Object read(byte[] array, int offset, int length, Type type) {
-        return mapper.readValue(array, offset, length, mapper.constructType(type));
+        return read(type, reader -> reader.readValue(array, offset, length));
+    }
+
+    /** Restores final fields, as Jackson 2 does. If one cannot be read, the constructor's values remain. */
+    private @Nullable Object read(Type type, Function<ObjectReader, @Nullable Object> read) {
+        try {
+            return read.apply(settingFinalFields.obtain().readerFor(mapper.constructType(type)));
+        } catch (RuntimeException failure) {
+            return read.apply(mapper.readerFor(mapper.constructType(type)));
+        }
     }
 
     @Override
     public @Nullable Object read(
             byte[] json, Type type, List<@Nullable Class<?>> scalarClasses, Set<String> unknownProperties) {
-        ObjectReader reader = mapper.readerFor(mapper.constructType(type))
-                .withAttribute(Jackson3Inspection.UnknownProperties.class, unknownProperties);
-        return scalarClasses.isEmpty()
-                ? reader.readValue(json)
-                : reader.readValue(Jackson3Inspection.convertScalars(mapper, json, scalarClasses));
+        return read(type, plain -> {
+            ObjectReader reader = plain.withAttribute(Jackson3Inspection.UnknownProperties.class, unknownProperties);
+            return scalarClasses.isEmpty()
+                    ? reader.readValue(json)
+                    : reader.readValue(Jackson3Inspection.convertScalars(mapper, json, scalarClasses));
+        });
     }
 
     @Override
@@ -192,21 +205,6 @@ public final class Jackson3Mapper implements Mapper {
                 .readerFor(Object.class)
                 .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .readValue(json);
-    }
-
-    @Override
-    public boolean hasProperty(Body json, Predicate<String> name) {
-        try (JsonParser parser = mapper.createParser(json.array(), json.offset(), json.length())) {
-            parser.nextToken();
-            for (String next = parser.nextName(); next != null; next = parser.nextName()) {
-                if (name.test(next)) {
-                    return true;
-                }
-                parser.nextToken();
-                parser.skipChildren();
-            }
-        }
-        return false;
     }
 
     @Override
@@ -256,12 +254,12 @@ public final class Jackson3Mapper implements Mapper {
     }
 
     @Override
-    public @Nullable Exception findDefinitionFailure(Type type) {
+    public @Nullable Exception findDefinitionFailure(Type type, String json) {
         try {
-            mapper.readValue("{}", mapper.constructType(type));
+            mapper.readValue(json, mapper.constructType(type));
             return null;
         } catch (RuntimeException failure) {
-            // Other failures are caused by the empty test input
+
             return failure instanceof InvalidDefinitionException ? failure : null;
         }
     }

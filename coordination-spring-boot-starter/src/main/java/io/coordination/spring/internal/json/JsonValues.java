@@ -1,19 +1,24 @@
 package io.coordination.spring.internal.json;
 
+import io.coordination.causal.internal.PayloadShape;
+import io.coordination.spring.internal.context.DefaultLocale;
 import io.coordination.work.internal.IncompatibleValueException;
+import io.coordination.work.internal.TypeProblems;
 import io.coordination.work.internal.Verification;
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.util.Arrays;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +36,6 @@ public final class JsonValues {
     private final Supplier<Mapper> allFieldsMapper;
     private final ClassModel model;
     private final ScalarClasses scalarClasses;
-    private final Map<Class<?>, Boolean> isReadable = new ConcurrentHashMap<>();
 
     public JsonValues(Mapper mapper) {
         this.mapper = mapper;
@@ -46,16 +50,41 @@ public final class JsonValues {
 
     // ---- types
 
-    /** Returns the fields of a type that are not written, each with its remedy. */
-    public List<String> findUnwrittenFields(Type type) {
-        return describeFields(type, model::unwrittenFieldsOf, "written to").toList();
+    public TypeProblems findProblems(Type type) {
+        return new TypeProblems(
+                findUnreadable(type, type, "", UnaryOperator.identity(), new HashSet<>()),
+                Stream.concat(
+                                describeFields(type, model::unwrittenFieldsOf, "written to"),
+                                describeFields(type, model::unreadFieldsOf, "read from"))
+                        .toList());
     }
 
-    /** Returns the fields of a type that are not written or not read, each with its remedy. */
-    public List<String> findLostFields(Type type) {
-        return Stream.concat(
-                        findUnwrittenFields(type).stream(), describeFields(type, model::unreadFieldsOf, "read from"))
-                .toList();
+    /** Jackson notices that it cannot create a class only when it meets one, so this offers it an object in each place. */
+    private @Nullable String findUnreadable(
+            Type root, Type declared, String path, UnaryOperator<String> embed, Set<Field> seen) {
+        Mapper.ResolvedType type = mapper.resolve(declared);
+        Class<?> raw = type.rawClass();
+        if (type.content() != null) {
+            String format = Map.class.isAssignableFrom(raw) ? "{\"0\":%s}" : raw == Optional.class ? "%s" : "[%s]";
+            return findUnreadable(root, type.content(), path, json -> embed.apply(format.formatted(json)), seen);
+        }
+        Exception failure = mapper.findDefinitionFailure(root, embed.apply("{}"));
+        if (failure != null) {
+            return "Jackson cannot create a " + type.name()
+                    + (path.isEmpty() ? "" : " for the field " + path.substring(1) + " of " + root.getTypeName())
+                    + ". Declare a record, a class with a creator, or a type with @JsonTypeInfo and named subtypes. It reports: "
+                    + String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+        }
+        return model.propertiesByField(raw).entrySet().stream()
+                .filter(property -> seen.add(property.getKey()))
+                .flatMap(property -> Stream.ofNullable(findUnreadable(
+                        root,
+                        type.memberType().apply(property.getKey().getGenericType()),
+                        path + "." + property.getKey().getName(),
+                        json -> embed.apply("{\"" + property.getValue() + "\":" + json + "}"),
+                        seen)))
+                .findFirst()
+                .orElse(null);
     }
 
     private Stream<String> describeFields(Type type, Function<Class<?>, List<Field>> finder, String direction) {
@@ -76,57 +105,37 @@ public final class JsonValues {
      * @param name the name of the value in a problem
      */
     public Verification verify(String name, Object value, Type type, byte[] json, int maxNotesLength) {
-        return toVerification(name, new RoundTrip(value, type, json, false), maxNotesLength);
+        // The method that gets the value would cast it, so an object must not become a map
+        return new RoundTrip(value, json, part -> false).verify(name, type, maxNotesLength);
     }
 
-    /**
-     * Like {@link #verify}, for a value whose readers declare their own types. If it cannot be read as its own class,
-     * only its fields are checked.
-     */
+    /** Like {@link #verify}, for a value whose readers declare their own types. */
     public Verification verifyPayload(Object payload, byte[] json) {
-        RoundTrip roundTrip = roundTripAlone(payload, json);
-        if (roundTrip == null) {
-            String loss =
-                    findUnwrittenFields(payload.getClass()).stream().findFirst().orElse(null);
-            return new Verification(new Notes(false, "", findOmittedNames(payload, json)).toText(), loss);
-        }
-        return toVerification(payload.getClass().getSimpleName(), roundTrip, MAX_NOTES_LENGTH);
-    }
-
-    private Verification toVerification(String name, RoundTrip roundTrip, int maxNotesLength) {
-        Set<String> omitted = findOmittedNames(roundTrip.value, roundTrip.json);
-        String notes = new Notes(roundTrip.difference == null, roundTrip.letters, omitted).toText();
-        if (notes.length() > maxNotesLength && !roundTrip.letters.isEmpty()) {
-            return new Verification(
-                    "",
-                    "The value " + name
-                            + " has too many numbers, ids and times of the declared type Object to keep their classes."
-                            + " Use records instead of maps.");
-        }
-        String loss = roundTrip.difference == null
-                ? null
-                : "The value of " + name + roundTrip.difference + " does not come back unchanged from JSON. Give it a"
-                        + " declared type that Jackson writes and reads completely,"
-                        + " or annotate its field with @Droppable.";
-        return new Verification(notes.length() > maxNotesLength ? "" : notes, loss);
-    }
-
-    /** Returns null if the value cannot be read as its own class. */
-    private @Nullable RoundTrip roundTripAlone(Object value, byte[] json) {
-        boolean isContainer =
-                value instanceof Collection<?> || value instanceof Map<?, ?> || value instanceof Optional<?>;
-        Class<?> type = isContainer
-                ? Object.class
-                : value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
-        if (!isReadable.computeIfAbsent(type, key -> mapper.findDefinitionFailure(type) == null)) {
-            return null;
-        }
+        Type type = PayloadShape.ofValue(payload).toType();
+        String name = payload.getClass().getSimpleName();
+        RoundTrip roundTrip = new RoundTrip(payload, json, part -> true);
         try {
-            return new RoundTrip(value, type, json, isContainer || type.isArray());
+            return roundTrip.verify(name, type, MAX_NOTES_LENGTH);
         } catch (RuntimeException unreadable) {
-            // Its listeners may declare a type that can read it. Otherwise they report it
-            return null;
+            // Its listeners may declare a type that can read it
+            return new Verification(
+                    new Notes(false, "", roundTrip.omitted).toText(), findUnwrittenValue(payload), false);
         }
+    }
+
+    /** Returns a field with a value that is left out of the JSON and the remedy, or null if there is none. */
+    public @Nullable String findUnwrittenValue(Object value) {
+        return describeLoss(
+                value.getClass().getSimpleName(),
+                new ObjectComparison(mapper, model, name -> true, name -> false, part -> true)
+                        .findLoss(value, ObjectComparison.NO_COPY, ""));
+    }
+
+    private static @Nullable String describeLoss(String name, @Nullable String path) {
+        return path == null
+                ? null
+                : "The value of " + name + path + " does not come back unchanged from JSON. Give it a"
+                        + " declared type that Jackson writes and reads completely, or annotate its field with @Droppable.";
     }
 
     /** A reader could not tell a property that was left out from one that the writer does not have. */
@@ -168,39 +177,69 @@ public final class JsonValues {
         }
     }
 
-    /** The comparison of a value with its copy. If they differ, it is repeated with the classes of the scalars. */
+    /** The comparison of a value with its copy. If scalars have lost their classes, it is repeated with those. */
     private final class RoundTrip {
 
-        final Object value;
-        final byte[] json;
-        String letters = "";
+        private final Object value;
+        private final byte[] json;
+        private final Predicate<Object> mayBecomeMap;
+        private final Set<String> omitted;
 
-        @Nullable
-        String difference;
-
-        private boolean hasPartWithLetters;
-
-        RoundTrip(Object value, Type type, byte[] json, boolean isErased) {
+        RoundTrip(Object value, byte[] json, Predicate<Object> mayBecomeMap) {
             this.value = value;
             this.json = json;
+            this.mayBecomeMap = mayBecomeMap;
+            this.omitted = findOmittedNames(value, json);
+        }
+
+        Verification verify(String name, Type type, int maxNotesLength) {
             Object copy = mapper.read(json, 0, json.length, type);
-            difference = compare(copy, isErased);
-            if (difference != null || hasPartWithLetters) {
-                letters = scalarClasses.describe(json, value, copy);
+            ObjectComparison comparison = compareWith(copy);
+            String loss = comparison.findLoss(value, copy, "");
+            String letters =
+                    loss != null || comparison.hasUntypedScalars ? scalarClasses.describe(json, value, copy) : "";
+            if (!letters.isEmpty()) {
+                copy = readWithClasses(json, type, letters, new HashSet<>());
+                loss = compareWith(copy).findLoss(value, copy, "");
             }
-            if (difference != null && !letters.isEmpty()) {
-                difference = compare(readWithClasses(json, type, letters, new HashSet<>()), isErased);
+            String notes = new Notes(loss == null, letters, omitted).toText();
+            if (notes.length() > maxNotesLength && !letters.isEmpty()) {
+                return new Verification(
+                        "",
+                        "The value " + name
+                                + " has too many numbers, ids and times of the declared type Object to keep their classes. Use records instead of maps.",
+                        true);
             }
+            // Readers would take a field that changes in this version too for a change of its type
+            if (loss == null
+                    && copy != null
+                    && !Arrays.equals(json, tryWrite(mapper, copy))
+                    && read("", json, type, notes).change() != null) {
+                notes = new Notes(false, letters, omitted).toText();
+            }
+            return new Verification(notes.length() > maxNotesLength ? "" : notes, describeLoss(name, loss), true);
         }
 
-        private @Nullable String compare(@Nullable Object copy, boolean isErased) {
-            return new ObjectComparison(model, this::compareAlone).findDifference(value, copy, isErased);
+        private ObjectComparison compareWith(@Nullable Object copy) {
+            Supplier<Map<Object, Long>> written = SingletonSupplier.of(() -> hashByName(json))::obtain;
+            Supplier<Map<Object, Long>> ofCopy =
+                    SingletonSupplier.of(() -> hashByName(copy == null ? null : tryWrite(mapper, copy)))::obtain;
+            Predicate<String> isOmitted = name -> omitted.contains(PlainJson.hashOf(name));
+            Predicate<Object> isSame =
+                    name -> Objects.equals(written.get().get(name), ofCopy.get().get(name));
+            // An unwrapped property may have a prefix
+            Predicate<String> isIntact = name -> written.get().containsKey(name) || isOmitted.test(name)
+                    ? isSame.test(name)
+                    : isSame.test("")
+                            && written.get().keySet().stream()
+                                    .anyMatch(key -> key.toString().endsWith(name));
+            return new ObjectComparison(allFieldsMapper.get(), model, isIntact, isOmitted, mayBecomeMap);
         }
 
-        private @Nullable String compareAlone(Object part) {
-            RoundTrip alone = roundTripAlone(part, mapper.write(part));
-            hasPartWithLetters |= alone != null && !alone.letters.isEmpty();
-            return alone == null ? null : alone.difference;
+        private Map<Object, Long> hashByName(byte @Nullable [] text) {
+            Map<Object, Long> hashes = new HashMap<>();
+            hashes.put("", PlainJson.contentHash(text == null ? null : mapper.readPlain(text), hashes));
+            return hashes;
         }
     }
 
@@ -221,6 +260,23 @@ public final class JsonValues {
      * @throws IncompatibleValueException if the JSON cannot be read as the type
      */
     public Result read(String name, byte[] json, Type type, String notesText) {
+        // Release 0.4 wrote in the language of the request, which a repeated call has too
+        boolean needsLocale = DefaultLocale.isOverridden()
+                && !DefaultLocale.call(() -> writesSameJson(json, type))
+                && writesSameJson(json, type);
+        Supplier<Result> reading = () -> readAndCompare(name, json, type, notesText);
+        return needsLocale ? reading.get() : DefaultLocale.call(reading);
+    }
+
+    private boolean writesSameJson(byte[] json, Type type) {
+        try {
+            return Arrays.equals(json, mapper.write(Objects.requireNonNull(mapper.read(json, 0, json.length, type))));
+        } catch (RuntimeException unreadable) {
+            return false;
+        }
+    }
+
+    private Result readAndCompare(String name, byte[] json, Type type, String notesText) {
         Notes notes = Notes.parse(notesText, json.length);
         Set<String> unknown = new HashSet<>();
         Object value;

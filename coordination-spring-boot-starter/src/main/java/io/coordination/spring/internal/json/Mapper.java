@@ -1,12 +1,13 @@
 package io.coordination.spring.internal.json;
 
-import io.coordination.channel.Body;
+import io.coordination.runtime.internal.LimitedOutput;
+import java.io.OutputStream;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,16 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Mapper {
 
-    byte[] write(Object value);
+    void write(Object value, OutputStream output);
+
+    default byte[] write(Object value) {
+        return Objects.requireNonNull(writeAtMost(value, Integer.MAX_VALUE));
+    }
+
+    /** Stops at the limit, and returns null then. */
+    default byte @Nullable [] writeAtMost(Object value, int maxBytes) {
+        return LimitedOutput.collect(maxBytes, output -> write(value, output));
+    }
 
     /** Fails if further tokens follow the value. */
     @Nullable
@@ -52,9 +62,6 @@ public interface Mapper {
     @Nullable
     Object readPlain(byte[] json);
 
-    /** Returns whether a JSON object has a property with a matching name. Nested objects are not searched. */
-    boolean hasProperty(Body json, Predicate<String> name);
-
     /** Returns whether null or empty properties may be omitted from the JSON. */
     boolean omitsProperties();
 
@@ -66,9 +73,9 @@ public interface Mapper {
 
     ResolvedType resolve(Type type);
 
-    /** Returns the reason why this type cannot be deserialized, or null if it can. */
+    /** Reads the JSON, and returns the failure if that is due to the type and not to the JSON. */
     @Nullable
-    Exception findDefinitionFailure(Type type);
+    Exception findDefinitionFailure(Type type, String json);
 
     /** Returns a mapper that writes compact ASCII, and times as ISO text. */
     Mapper forJournal();

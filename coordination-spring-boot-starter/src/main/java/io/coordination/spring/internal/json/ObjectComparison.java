@@ -1,23 +1,22 @@
 package io.coordination.spring.internal.json;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
-import java.sql.Timestamp;
 import java.util.Arrays;
-import java.util.Calendar;
 import java.util.Collection;
-import java.util.Date;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Predicate;
 import org.hibernate.Hibernate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
@@ -25,227 +24,197 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Compares a value with the copy that was read from its JSON, field by field. It does not rely on {@code equals}, which
+ * Finds a field that has a value, and lacks it in the copy that was read from JSON. A value that Jackson writes may come
+ * back in another form, such as rounded, as long as its JSON stays the same. It does not rely on {@code equals}, which
  * many classes lack or base on an id. Not thread-safe.
  */
 final class ObjectComparison {
 
+    /** Stands for a copy that cannot be compared. Then only the fields that are not written count as lost. */
+    static final Object NO_COPY = new Object();
+
     private static final boolean HAS_HIBERNATE =
             ClassUtils.isPresent("org.hibernate.Session", ObjectComparison.class.getClassLoader());
+    private static final List<Object> UNSET = List.of(0, 0L, false);
+    private static final Set<String> OWN_FORMAT = Set.of("JsonSerialize", "JsonIdentityReference");
 
-    private static final List<Object> EMPTY_OPTIONALS =
-            List.of(Optional.empty(), OptionalInt.empty(), OptionalLong.empty(), OptionalDouble.empty());
+    /** The property of a field that a getter of another name may write. */
+    private static final String UNNAMED = "\0";
 
+    private final Mapper mapper;
     private final ClassModel model;
-    private final Function<Object, @Nullable String> compareAlone;
+    private final Predicate<String> hasSameJson;
+    private final Predicate<String> isOmitted;
+    private final Predicate<Object> mayBecomeMap;
     private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(4);
 
-    /** @param compareAlone checks a value that came back as plain JSON only because its type argument is erased */
-    ObjectComparison(ClassModel model, Function<Object, @Nullable String> compareAlone) {
+    /** Whether a scalar may have lost its class; see {@link ScalarClasses}. */
+    boolean hasUntypedScalars;
+
+    /**
+     * @param hasSameJson whether the copy writes a property as the value did; the empty name stands for all of it
+     * @param isOmitted whether an inclusion rule has left a property out
+     */
+    ObjectComparison(
+            Mapper mapper,
+            ClassModel model,
+            Predicate<String> hasSameJson,
+            Predicate<String> isOmitted,
+            Predicate<Object> mayBecomeMap) {
+        this.mapper = mapper;
         this.model = model;
-        this.compareAlone = compareAlone;
+        this.hasSameJson = hasSameJson;
+        this.isOmitted = isOmitted;
+        this.mayBecomeMap = mayBecomeMap;
     }
 
     /**
-     * Returns the path of the first difference, such as {@code .lines[].price}, or null if there is none.
+     * Returns the path of the first lost value, such as {@code .lines[].price}, or null if there is none.
      *
-     * @param isErased whether a reader may know the type of the value better than the copy's reader did
+     * @param property the name in JSON that the value is written under, or null if it is not written
      */
     @Nullable
-    String findDifference(@Nullable Object original, @Nullable Object copy, boolean isErased) {
+    String findLoss(@Nullable Object value, @Nullable Object valueOfCopy, @Nullable String property) {
+        Object original = unwrap(value);
+        Object copy = unwrap(valueOfCopy);
         if (original == copy) {
             return null;
+        } else if (original == null || isEmpty(original)) {
+            boolean isInvented = copy != null && !isEmpty(copy) && property != null && !property.equals(UNNAMED);
+            return isInvented && !isIntact(property) ? "" : null;
+        } else if (copy == null
+                || (UNSET.contains(copy) && original.getClass() == copy.getClass() && !original.equals(copy))) {
+            return property != null && isOmitted.test(property) && isIntact(property) ? null : "";
+        } else if (original instanceof Map<?, ?> || elementsOf(original) != null || model.isBean(original.getClass())) {
+            // A pair that has been compared before ends a cycle
+            return copies.put(original, copy) == copy ? null : compareContents(original, copy, property);
         }
-        if (original instanceof Optional<?> optional) {
-            return findDifference(
-                    optional.orElse(null), copy instanceof Optional<?> other ? other.orElse(null) : copy, isErased);
-        }
-        if (original == null || copy == null) {
-            return copy != null && isReadFromNull(copy) ? null : "";
-        }
-        if (original.getClass() == copy.getClass() && isPlainValue(original)) {
-            return original.equals(copy) ? null : "";
-        }
-        Object loaded = HAS_HIBERNATE ? Entities.unproxy(original) : original;
-        if (loaded == null) {
-            return "";
-        }
-        // A pair that is already being compared, or was found equal, ends a cycle
-        if (copies.put(loaded, copy) == copy) {
+        hasUntypedScalars |= copy != NO_COPY && original.getClass() != copy.getClass();
+        // Classes such as AtomicLong and StringBuilder have no equals
+        boolean isKept = copy == NO_COPY
+                || Objects.deepEquals(original, copy)
+                || isIntact(property)
+                || (original.getClass() == copy.getClass()
+                        && original.toString().equals(copy.toString()));
+        return isKept ? null : "";
+    }
+
+    private boolean isIntact(@Nullable String property) {
+        return property != null && hasSameJson.test(property);
+    }
+
+    /** Returns null for a lazy value that is not loaded. */
+    private static @Nullable Object unwrap(@Nullable Object value) {
+        Object content =
+                value instanceof AtomicReference<?> reference ? reference.get() : ObjectUtils.unwrapOptional(value);
+        return !HAS_HIBERNATE ? content : Hibernate.isInitialized(content) ? Hibernate.unproxy(content) : null;
+    }
+
+    private static boolean isEmpty(Object value) {
+        return (ObjectUtils.isEmpty(value) && !(value instanceof byte[]))
+                || value.getClass() == Object.class
+                || value instanceof Lock;
+    }
+
+    private @Nullable String compareContents(Object original, Object copy, @Nullable String property) {
+        if (original instanceof Map<?, ?> map) {
+            Map<?, ?> other = copy instanceof Map<?, ?> read ? new HashMap<>(read) : Map.of();
+            Map<String, @Nullable Object> byText = new HashMap<>();
+            other.forEach((key, value) -> byText.put(String.valueOf(key), value));
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                Object key = entry.getKey();
+                boolean hasKey = !other.isEmpty() && other.containsKey(key);
+                boolean isKept = hasKey
+                        || copy == NO_COPY
+                        || ObjectUtils.isEmpty(entry.getValue())
+                        || (mayBecomeMap.test(map) && isIntact(property));
+                String loss = isKept
+                        ? findLoss(
+                                entry.getValue(),
+                                hasKey ? other.get(key) : byText.getOrDefault(String.valueOf(key), NO_COPY),
+                                property)
+                        : "";
+                if (loss != null) {
+                    return "[]" + loss;
+                }
+            }
             return null;
-        }
-        String difference = compareContents(loaded, copy, isErased);
-        if (difference != null) {
-            copies.remove(loaded);
-        }
-        return difference;
-    }
-
-    private static boolean isReadFromNull(Object value) {
-        return EMPTY_OPTIONALS.contains(value)
-                || (isTreeNode(value) && value.toString().equals("null"));
-    }
-
-    private static boolean isTreeNode(Object value) {
-        return value.getClass().getName().contains(".jackson.databind.node.");
-    }
-
-    private static boolean isPlainValue(Object value) {
-        return value instanceof String
-                || value instanceof Integer
-                || value instanceof Long
-                || value instanceof Boolean
-                || value instanceof Enum<?>;
-    }
-
-    private @Nullable String compareContents(Object original, Object copy, boolean isErased) {
-        if (original instanceof Map<?, ?> map && copy instanceof Map<?, ?> other) {
-            return compareMaps(map, other, isErased);
         }
         Collection<?> elements = elementsOf(original);
-        Collection<?> otherElements = elementsOf(copy);
-        if (elements != null && otherElements != null) {
-            return prefix("[]", compareElements(elements, otherElements, isErased));
+        if (elements != null) {
+            return compareElements(elements, copy, property);
         }
+        if (copy == NO_COPY || (copy instanceof Map<?, ?> && mayBecomeMap.test(original))) {
+            hasUntypedScalars |= model.hasUntypedValues(original.getClass());
+            return compareFields(original, NO_COPY, property);
+        }
+        boolean hasClass = original.getClass() == copy.getClass()
+                || (original.getClass().isAnonymousClass() && copy.getClass().isInstance(original));
+        return hasClass ? compareFields(original, copy, property) : "";
+    }
+
+    private @Nullable String compareFields(Object original, Object copy, @Nullable String outer) {
         Class<?> type = original.getClass();
-        if (isErased
-                && type != copy.getClass()
-                && !ScalarClasses.contains(type)
-                && ClassModel.isPlatform(copy.getClass())) {
-            return compareAlone.apply(original);
-        }
-        if (ClassModel.isPlatform(type) || type.isArray()) {
-            return areEqualPlatformValues(original, copy) ? null : "";
-        }
-        if (isSameTree(original, copy)) {
-            return null;
-        }
-        if (type != copy.getClass()) {
-            return "";
-        }
-        // A class with its own serializer may have fields that are only caches
-        boolean isEqual = !model.isBean(type) && original.equals(copy);
-        return isEqual ? null : compareFields(original, copy);
-    }
-
-    /** The nodes of a JSON tree differ in the classes of their numbers. */
-    private static boolean isSameTree(Object original, Object copy) {
-        return isTreeNode(original) && original.toString().equals(copy.toString());
-    }
-
-    private @Nullable String compareFields(Object original, Object copy) {
-        for (Field field : ClassModel.fieldsOf(original.getClass())) {
-            String difference = findDifference(
-                    ReflectionUtils.getField(field, original),
-                    ReflectionUtils.getField(field, copy),
-                    ErasedTypes.isErased(field));
-            if (difference != null) {
-                return "." + field.getName() + difference;
+        for (Field field : ClassModel.fieldsOf(type)) {
+            Object value = unwrap(ReflectionUtils.getField(field, original));
+            boolean isUnwritten = outer == null || model.unwrittenFieldsOf(type).contains(field);
+            String name = model.propertiesByField(type).get(field);
+            String property = isUnwritten
+                    ? null
+                    : name != null
+                            ? name
+                            : ClassModel.hasAnnotation(field, type, Set.of("JsonAnyGetter")) ? outer : UNNAMED;
+            Object other = field.getDeclaringClass().isInstance(copy)
+                    ? ReflectionUtils.getField(field, copy)
+                    : copy == NO_COPY && !isUnwritten
+                            ? NO_COPY
+                            : field.getType().isPrimitive()
+                                    ? Array.get(Array.newInstance(field.getType(), 1), 0)
+                                    : null;
+            String loss = findLoss(value, other, property);
+            if (loss != null
+                    && !(name != null && isIntact(property) && ClassModel.hasAnnotation(field, type, OWN_FORMAT))) {
+                return "." + field.getName() + loss;
             }
         }
         return null;
-    }
-
-    @SuppressWarnings("JavaUtilDate")
-    private static boolean areEqualPlatformValues(Object original, Object copy) {
-        if (original instanceof Date date && copy instanceof Date other) {
-            // An entity may hold a Timestamp in a field of the type Date
-            return date.getTime() == other.getTime() && submillisOf(date) == submillisOf(other);
-        }
-        if (original instanceof Calendar calendar && copy instanceof Calendar other) {
-            return calendar.compareTo(other) == 0 && calendar.getTimeZone().hasSameRules(other.getTimeZone());
-        }
-        // Classes such as AtomicLong and StringBuilder have no equals
-        return Objects.deepEquals(original, copy)
-                || (original.getClass() == copy.getClass()
-                        && original.toString().equals(copy.toString()));
-    }
-
-    private static int submillisOf(Date date) {
-        return date instanceof Timestamp timestamp ? timestamp.getNanos() % 1_000_000 : 0;
-    }
-
-    private @Nullable String compareMaps(Map<?, ?> original, Map<?, ?> copy, boolean isErased) {
-        Map<?, ?> remaining = new HashMap<>(copy);
-        for (Map.Entry<?, ?> entry : original.entrySet()) {
-            Object key = entry.getKey();
-            Object copyKey = isErased && !remaining.containsKey(key) ? String.valueOf(key) : key;
-            Object value = entry.getValue();
-            String difference;
-            if (remaining.containsKey(copyKey) || value == null) {
-                difference = findDifference(value, remaining.remove(copyKey), isErased);
-            } else {
-                difference = isErased ? compareAlone.apply(value) : "";
-            }
-            if (difference != null) {
-                return "[]" + difference;
-            }
-        }
-        return isErased || remaining.isEmpty() ? null : "[]";
     }
 
     private static @Nullable Collection<?> elementsOf(Object value) {
-        if (value instanceof Collection<?> collection) {
-            return collection;
-        }
-        return value.getClass().isArray() && !(value instanceof byte[])
-                ? Arrays.asList(ObjectUtils.toObjectArray(value))
-                : null;
+        return value instanceof Object[] array
+                ? Arrays.asList(array)
+                : value instanceof Collection<?> collection ? collection : null;
     }
 
-    private @Nullable String compareElements(Collection<?> original, Collection<?> copy, boolean isErased) {
-        if (original.size() != copy.size()) {
-            return "";
+    private @Nullable String compareElements(Collection<?> original, Object copy, @Nullable String property) {
+        Collection<?> copied = elementsOf(copy);
+        if (copied == null ? copy != NO_COPY && !isIntact(property) : copied.size() != original.size()) {
+            return "[]";
         }
-        if (copy instanceof Set<?>) {
-            return compareUnordered(original, copy, isErased);
+        Collection<?> own = original;
+        if (copied instanceof Set<?> && property != null) {
+            Map<@Nullable Object, Long> ranks = new HashMap<>();
+            original.forEach(element -> ranks.put(element, (long) ranks.size()));
+            ranks.keySet().retainAll(new HashSet<>(copied));
+            own = sort(original, ranks);
+            copied = sort(copied, ranks);
         }
-        Iterator<?> copies = copy.iterator();
-        for (Object element : original) {
-            String difference = findDifference(element, copies.next(), isErased);
-            if (difference != null) {
-                return difference;
+        Iterator<?> others = (copied == null ? Collections.nCopies(own.size(), NO_COPY) : copied).iterator();
+        for (Object element : own) {
+            String loss = findLoss(element, others.next(), property);
+            if (loss != null) {
+                return "[]" + loss;
             }
         }
         return null;
     }
 
-    private @Nullable String compareUnordered(Collection<?> original, Collection<?> copy, boolean isErased) {
-        Map<@Nullable Object, @Nullable Object> unmatched = new HashMap<>();
-        copy.forEach(element -> unmatched.put(element, element));
-        for (Object element : original) {
-            String difference = unmatched.containsKey(element)
-                    ? findDifference(element, unmatched.remove(element), isErased)
-                    : removeCounterpart(element, unmatched.values(), isErased);
-            if (difference != null) {
-                return difference;
-            }
-        }
-        return null;
-    }
-
-    private @Nullable String removeCounterpart(
-            @Nullable Object element, Collection<@Nullable Object> candidates, boolean isErased) {
-        String difference = "";
-        for (Iterator<@Nullable Object> iterator = candidates.iterator(); difference != null && iterator.hasNext(); ) {
-            difference = findDifference(element, iterator.next(), isErased);
-            if (difference == null) {
-                iterator.remove();
-            }
-        }
-        return difference;
-    }
-
-    private static @Nullable String prefix(String segment, @Nullable String difference) {
-        return difference == null ? null : segment + difference;
-    }
-
-    /** Loaded only if Hibernate is present. */
-    private static final class Entities {
-
-        /** Returns null for a lazy value that is not loaded, and therefore was not written. */
-        static @Nullable Object unproxy(Object value) {
-            return Hibernate.isInitialized(value) ? Hibernate.unproxy(value) : null;
-        }
+    /** An element without an equal one in the other set is ranked by its JSON. */
+    private Collection<?> sort(Collection<?> elements, Map<@Nullable Object, Long> ranks) {
+        elements.forEach(element -> ranks.computeIfAbsent(
+                element,
+                key -> PlainJson.contentHash(
+                        mapper.readPlain(mapper.write(Collections.singletonList(key))), new HashMap<>())));
+        return elements.stream().sorted(Comparator.comparing(ranks::get)).toList();
     }
 }

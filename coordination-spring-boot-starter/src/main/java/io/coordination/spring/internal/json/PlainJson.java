@@ -6,7 +6,9 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -66,5 +68,29 @@ final class PlainJson {
         return json instanceof List<?> array
                 ? array.stream().map(element -> without(element, isRemoved)).toList()
                 : json;
+    }
+
+    /**
+     * Returns a hash that ignores the order of elements, and the scale of numbers.
+     *
+     * @param byName receives the sum of the hashes of all properties with each name
+     */
+    static long contentHash(@Nullable Object json, Map<Object, Long> byName) {
+        long sum = 0;
+        if (json instanceof Map<?, ?> object) {
+            for (Map.Entry<?, ?> property : object.entrySet()) {
+                long hash = contentHash(property.getValue(), byName);
+                byName.merge(property.getKey(), hash, Long::sum);
+                sum += hash * (property.getKey().hashCode() | 1);
+            }
+        } else if (json instanceof List<?> array) {
+            sum = array.stream()
+                    .mapToLong(element -> contentHash(element, byName))
+                    .sum();
+        } else {
+            sum = Objects.hashCode(
+                    json instanceof Number number ? toDecimal(number).stripTrailingZeros() : json);
+        }
+        return new SplittableRandom(sum).nextLong();
     }
 }

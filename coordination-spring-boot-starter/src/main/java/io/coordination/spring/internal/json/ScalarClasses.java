@@ -69,7 +69,7 @@ final class ScalarClasses {
                 ::obtain;
     }
 
-    static boolean contains(Class<?> type) {
+    private static boolean contains(Class<?> type) {
         return CLASSES.contains(type);
     }
 

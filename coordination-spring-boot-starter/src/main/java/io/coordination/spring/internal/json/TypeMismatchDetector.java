@@ -2,6 +2,7 @@ package io.coordination.spring.internal.json;
 
 import io.coordination.channel.Body;
 import java.lang.reflect.Type;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -41,6 +42,8 @@ public record TypeMismatchDetector(Mapper mapper, Set<String> declaredOnly, Set<
 
     @Override
     public boolean test(Body payload) {
-        return !mapper.hasProperty(payload, declaredOnly::contains) && mapper.hasProperty(payload, otherOnly::contains);
+        return mapper.readPlain(payload.bytes()) instanceof Map<?, ?> object
+                && object.keySet().stream().noneMatch(declaredOnly::contains)
+                && object.keySet().stream().anyMatch(otherOnly::contains);
     }
 }

@@ -22,8 +22,8 @@ final class SubscriberDefaults {
     SubscriberDefaults(int attempts, Supplier<TopicSettings> topics) {
         // Copies of the durations tell these options from the fixed ones, even if the application sets equal attempts
         this.forAllTopics = FIXED.withAttempts(attempts)
-                .withTimeout(Duration.from(FIXED.timeout()))
-                .withBackoff(Duration.from(FIXED.firstBackoff()), FIXED.longestBackoff());
+                .withTimeout(Duration.ZERO.plus(FIXED.timeout()))
+                .withBackoff(Duration.ZERO.plus(FIXED.firstBackoff()), FIXED.longestBackoff());
         this.topics = topics;
     }
 

@@ -2,21 +2,22 @@ package io.coordination.spring.internal.message;
 
 import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Subscriber;
+import io.coordination.causal.internal.DeclaredType;
 import io.coordination.causal.internal.PayloadChecks;
 import io.coordination.causal.internal.TypeNames;
 import io.coordination.channel.Body;
 import io.coordination.work.internal.TypePolicy;
 import java.lang.reflect.Type;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.ResolvableType;
 
 /** Checks at startup that the payload types of the subscribers can be read completely, and told apart. */
 record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy policy) {
@@ -29,10 +30,10 @@ record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy policy
         PayloadCodec known = codec.get();
         PayloadChecks checks = known == null || type == Body.class ? null : known.checks();
         try {
-            TypeNames.declaredBy(type);
-            List<String> problems = checks == null ? List.of() : checks.findProblems(type);
-            if (!problems.isEmpty()) {
-                policy.report("The listener \"" + subscriber + "\"", String.join(" ", problems));
+            // Validates the names
+            DeclaredType declared = new DeclaredType(type);
+            if (checks != null) {
+                checks.findProblems(declared.type).report("The listener \"" + subscriber + "\"", policy);
             }
             return null;
         } catch (IllegalArgumentException refused) {
@@ -40,35 +41,48 @@ record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy policy
         }
     }
 
-    /** Warns about topics on which a listener gets messages of another listener's type. */
+    /** Warns about listeners that get the messages of another listener's type. */
     void warnAboutAmbiguous(List<Subscriber<?>> subscribers) {
-        Map<String, Set<Class<?>>> typesByTopic = new TreeMap<>();
-        for (Subscriber<?> subscriber : subscribers) {
-            if (subscriber.type() instanceof Class<?> type && type.isRecord()) {
-                typesByTopic
-                        .computeIfAbsent(subscriber.topic(), topic -> new HashSet<>())
-                        .add(type);
+        Map<String, List<Subscriber<?>>> byTopic = subscribers.stream()
+                .filter(subscriber -> !TypeNames.declaredBy(subscriber.type()).isEmpty())
+                .collect(Collectors.groupingBy(Subscriber::topic));
+        byTopic.forEach((topic, all) -> {
+            List<DeclaredType> types = all.stream()
+                    .map(Subscriber::type)
+                    .distinct()
+                    .map(DeclaredType::new)
+                    .toList();
+            Set<Type> ambiguous = types.stream()
+                    .filter(first -> types.stream().anyMatch(second -> areAmbiguous(first, second)))
+                    .map(declared -> declared.type)
+                    .collect(Collectors.toSet());
+            if (!ambiguous.isEmpty()) {
+                log.warn(
+                        "Listeners of the topic \"{}\" declare the types {}, which cannot be distinguished by"
+                                + " their properties. The listeners {} may receive messages of another type and read them as"
+                                + " their own. {}",
+                        topic,
+                        ambiguous.stream().map(Type::getTypeName).sorted().toList(),
+                        all.stream()
+                                .filter(subscriber -> ambiguous.contains(subscriber.type()))
+                                .map(Subscriber::name)
+                                .toList(),
+                        policy.isStrict()
+                                ? "Declare classes with different names, or name them with @MessageType."
+                                : "Set coordination.strict-types=true, so that their names count.");
             }
-        }
-        typesByTopic
-                .values()
-                .removeIf(types -> types.stream()
-                        .allMatch(first ->
-                                types.stream().allMatch(second -> first == second || areDistinct(first, second))));
-        typesByTopic.forEach((topic, types) -> log.warn(
-                "Listeners of the topic \"{}\" declare the types {}, which cannot be distinguished by"
-                        + " their properties. A listener may receive messages of another type and read them as"
-                        + " its own. {}",
-                topic,
-                types.stream().map(Class::getName).sorted().toList(),
-                policy.isStrict()
-                        ? "Give them different names with @MessageType."
-                        : "Set coordination.strict-types=true, so that their names count."));
+        });
     }
 
-    private boolean areDistinct(Class<?> first, Class<?> second) {
+    private boolean areAmbiguous(DeclaredType first, DeclaredType second) {
+        ResolvableType one = ResolvableType.forType(first.type);
+        ResolvableType other = ResolvableType.forType(second.type);
+        boolean haveOtherNames =
+                Collections.disjoint(TypeNames.declaredBy(first.type), TypeNames.declaredBy(second.type));
         PayloadCodec known = codec.get();
-        return (policy.isStrict() && Collections.disjoint(TypeNames.declaredBy(first), TypeNames.declaredBy(second)))
-                || (known != null && known.otherKind(first, second) != null);
+        return !one.isAssignableFrom(other)
+                && !other.isAssignableFrom(one)
+                && !(policy.isStrict() && (haveOtherNames || first.excludes(second) || second.excludes(first)))
+                && (known == null || known.otherKind(first.type, second.type) == null);
     }
 }

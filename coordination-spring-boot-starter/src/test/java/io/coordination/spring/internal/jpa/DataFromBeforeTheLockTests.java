@@ -3,10 +3,15 @@ package io.coordination.spring.internal.jpa;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.WithLock;
+import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.internal.PayloadChecks;
+import io.coordination.channel.Body;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.Resource;
 import io.coordination.spring.internal.lifecycle.Applications;
+import io.coordination.spring.message.JsonLibrary;
+import io.coordination.work.internal.Verification;
 import jakarta.persistence.Cacheable;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
@@ -63,7 +68,7 @@ class DataFromBeforeTheLockTests {
 
     @Entity(name = "Purse")
     @Cacheable
-    static class Purse {
+    public static class Purse {
         @Id
         long id;
 
@@ -72,6 +77,18 @@ class DataFromBeforeTheLockTests {
         @ElementCollection(fetch = FetchType.EAGER)
         @Cache(usage = CacheConcurrencyStrategy.READ_WRITE)
         List<String> notes = new ArrayList<>();
+
+        public long getId() {
+            return id;
+        }
+
+        public int getCoins() {
+            return coins;
+        }
+
+        public List<String> getNotes() {
+            return notes;
+        }
     }
 
     static class Jpa {
@@ -206,6 +223,24 @@ class DataFromBeforeTheLockTests {
         purses.inTransaction(() -> entities.find(Purse.class, id).coins++);
 
         assertThat(entities.find(Purse.class, id).coins).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JACKSON_2", "JACKSON_3"})
+    void proxyOfAnEntityIsAPayloadLikeAnyOther(JsonLibrary library) {
+        PayloadCodec codec = library.payloadCodec(instance);
+        purses.inTransaction(() -> assertThat(entities.getReference(Purse.class, id))
+                .isNotExactlyInstanceOf(Purse.class)
+                .satisfies(proxy -> {
+                    byte[] json = codec.write(proxy);
+                    Verification verification = codec.checks().verify(proxy, json);
+                    PayloadChecks.Reading reading =
+                            codec.checks().read(Body.of(json), Purse.class, verification.notes());
+
+                    assertThat(verification.loss()).isNull();
+                    assertThat(reading.change()).isNull();
+                    assertThat(reading.value()).extracting("coins", "notes").containsExactly(1, List.of("new"));
+                }));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.message;
 
-import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -146,9 +145,8 @@ class LostValuesTests {
                 Arguments.of(new Hidden(700, "4"), "Hidden.card"),
                 Arguments.of(new WriteOnly(700, "4"), "WriteOnly.card"),
                 Arguments.of(new WithoutGetter().withCard(), "WithoutGetter.card"),
-                Arguments.of(new Sparse(List.of()), "Sparse.card"),
+                Arguments.of(new Sparse(List.of()), null),
                 Arguments.of(new Wrapper(List.of(new Hidden(700, "4"))), "Wrapper.payments[].card"),
-                Arguments.of(new Untyped(Map.of("price", new Money(700))), "Untyped.values[]"),
                 Arguments.of(new Dropped(700, "4"), null));
     }
 
@@ -200,22 +198,35 @@ class LostValuesTests {
     }
 
     @Test
-    void lossyTypesWarnAtStartupOrFailItTogether(CapturedOutput output) {
-        deployments.start(List.of(Payments.class), V1).stop();
+    void ignoredFieldsWarnAtStartup(CapturedOutput output) {
+        deployments.start(List.of(Payments.class)).stop();
         String[] problems = {
             "The field card of " + Hidden.class.getName(),
             "The field card of " + WriteOnly.class.getName(),
             "@Droppable"
         };
-        assertThat(output).contains(problems).contains("With coordination.strict-types, this is refused.");
+        assertThat(output).contains(problems);
+    }
 
-        assertThatThrownBy(() -> deployments.start(List.of(Payments.class))).hasMessageContainingAll(problems);
+    @Test
+    void argumentIsRefusedOnlyIfItsFingerprintOrItsRollbackWouldMissAValue() {
+        DurableOperations durable = deployments.start(List.of()).bean(DurableOperations.class);
+        var charge = durable.define("charge", Hidden.class, Boolean.class).register();
+        var load = durable.define("load", Untyped.class, Boolean.class)
+                .rollback((rows, context) -> {})
+                .register();
+
+        assertThat(charge.of(new Hidden(700, null), context -> true)).isNotNull();
+        assertThatThrownBy(() -> charge.of(new Hidden(700, "4"), context -> true))
+                .hasMessageContaining("Hidden.card");
+        assertThatThrownBy(() -> load.of(new Untyped(Map.of("price", new Money(700))), context -> true))
+                .hasMessageContaining("Untyped.values[]");
     }
 
     @Test
     void strictTypesRefuseALossyValueBeforeAnythingHappens() {
         Instance instance = deployments.start(List.of());
-        Untyped lossy = new Untyped(Map.of("price", new Money(700)));
+        Untyped lossy = new Untyped(Map.of("price", new Hidden(700, "4")));
         DurableOperation<Untyped, Boolean> importRows = instance.bean(DurableOperations.class)
                 .define("import", Untyped.class, Boolean.class)
                 .rollback((rows, context) -> {})
