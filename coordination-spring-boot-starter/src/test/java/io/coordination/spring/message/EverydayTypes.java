@@ -105,9 +105,7 @@ final class EverydayTypes {
 
     record Renamed(@JsonProperty("order_no") String number) {}
 
-    record Partial(
-            String itemName,
-            @JsonIgnoreProperties("itemName") Line line) {}
+    record Partial(int count, @JsonIgnoreProperties("count") Line line) {}
 
     record Tree(String name, List<Tree> children) {}
 
@@ -321,7 +319,7 @@ final class EverydayTypes {
                         of(Set.of(new Receipt(NOW), new Receipt(NOW.plusDays(1))), Set.class, Receipt.class),
                         of(Map.of(7L, line), Map.class, Long.class, Line.class),
                         of(Map.of(Status.PAID, 1), Map.class, Status.class, Integer.class),
-                        of(Set.of(Status.values()), Set.class, Status.class),
+                        of(List.of(Status.values()), List.class, Status.class),
                         inEnvelope(new Card("1"), Payment.class),
                         inEnvelope(new Shipped(), Shipped.class),
                         inEnvelope(new Audit(row), Audit.class),

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -206,7 +207,8 @@ public final class Jackson2Mapper implements Mapper {
 
     @Override
     public @Nullable Map<String, String> writtenProperties(Class<?> type) {
-        return unchecked(() -> Jackson2Inspection.writtenProperties(mapper, type));
+        return unchecked(() -> Optional.ofNullable(Jackson2Inspection.writtenProperties(mapper, type)))
+                .orElse(null);
     }
 
     @Override
