@@ -34,6 +34,7 @@ class InlineCodeTests {
     private static final Set<String> UNCHECKED = Set.of(
             // Not on this class path
             "ApplicationModuleListener",
+            "DataJpaTest",
             "Dispatchers.IO",
             "EnableRetry",
             "Future.state",
@@ -50,7 +51,11 @@ class InlineCodeTests {
             "StateMachineBuilder",
             // The reader's own types
             "Billing.remind",
+            "Cancelled",
+            "Customer.Created",
+            "Invoice.Created",
             "OrderService.ship",
+            "Paid",
             "Placed",
             // Not types
             "ClientHello",

@@ -46,7 +46,12 @@ public final class FreshDataAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = {"org.hibernate.Session", "org.springframework.orm.jpa.EntityManagerHolder"})
+    @ConditionalOnClass(
+            name = {
+                "jakarta.persistence.EntityManager",
+                "org.hibernate.Session",
+                "org.springframework.orm.jpa.EntityManagerHolder"
+            })
     static class Hibernate {
 
         @Bean

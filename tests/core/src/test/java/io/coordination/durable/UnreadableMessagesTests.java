@@ -10,6 +10,7 @@ import io.coordination.causal.Subscriber;
 import io.coordination.causal.internal.PayloadChecks;
 import io.coordination.channel.Body;
 import io.coordination.durable.SimulatedShop.Instance;
+import io.coordination.work.internal.TypeProblems;
 import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -77,8 +78,8 @@ class UnreadableMessagesTests {
         }
 
         @Override
-        public List<String> findProblems(Type type) {
-            return List.of();
+        public TypeProblems findProblems(Type type) {
+            return TypeProblems.NONE;
         }
     }
 

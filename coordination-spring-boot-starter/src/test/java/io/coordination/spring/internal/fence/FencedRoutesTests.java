@@ -195,7 +195,10 @@ class FencedRoutesTests {
                     lease -> assertThat(isFenced(shop, Runnable::run)).isFalse());
         }
 
-        assertThat(output.getAll()).containsOnlyOnce("optionsFor").contains("The lock options is configured as fenced");
+        assertThat(output.getAll())
+                .containsOnlyOnce("The lock options is")
+                .containsOnlyOnce("The lock without-transaction is")
+                .doesNotContain("is configured as fenced");
     }
 
     @Test

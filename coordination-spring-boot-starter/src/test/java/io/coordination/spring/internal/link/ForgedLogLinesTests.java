@@ -91,9 +91,9 @@ class ForgedLogLinesTests {
         Resource seat = Resource.named("seat");
         String originalThreadName = Thread.currentThread().getName();
         Thread.currentThread().setName(TEXT_WITH_LINE_BREAK);
-        CompletableFuture<Lease> lease = holder.getBean(DistributedLockManager.class)
-                .acquireAsync(seat, LockOptions.defaults())
-                .toCompletableFuture();
+        DistributedLockManager locks = holder.getBean(DistributedLockManager.class);
+        CompletableFuture<Lease> lease =
+                locks.acquireAsync(seat, locks.optionsFor(seat)).toCompletableFuture();
         Thread.currentThread().setName(originalThreadName);
         // Enable tracing only now: the renamed thread may log the grant itself, and the log pattern prints its name
         LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.coordination.lock", LogLevel.TRACE);

@@ -312,7 +312,7 @@ class TimersTests {
         assertThatThrownBy(() -> timers.cancel(null, "1")).hasMessageContaining("must not be null");
         assertThatThrownBy(() -> timers.publishAfter(TOPIC, "1", null, HOUR)).hasMessageContaining("must not be null");
         assertThatThrownBy(() -> timers.publishAfter(TOPIC, "1", "x".repeat(50_000), HOUR))
-                .hasMessageContaining("the maximum is");
+                .hasMessageContaining("more bytes than the maximum");
         assertThatThrownBy(() -> timers.publishAfter(TOPIC, "1", "", HOUR, Map.of("coordination-type", "")))
                 .hasMessageContaining("must not begin with");
 
