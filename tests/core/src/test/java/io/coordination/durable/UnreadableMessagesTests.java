@@ -78,6 +78,11 @@ class UnreadableMessagesTests {
         }
 
         @Override
+        public String findReadingProblem(Body payload, Type type, String notes) {
+            return null;
+        }
+
+        @Override
         public TypeProblems findProblems(Type type) {
             return TypeProblems.NONE;
         }
