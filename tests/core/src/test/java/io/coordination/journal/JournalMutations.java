@@ -110,7 +110,7 @@ final class JournalMutations {
                 new Mutation(
                         "a duplicate gets the result of an open step",
                         FALSE_RESULT,
-                        Mutant.of(StoredAttempt.class, "return isKept(step) ||", "return true ||")));
+                        Mutant.of(StoredAttempt.class, "(isKept(step) ||", "(true ||")));
     }
 
     private static Stream<Mutation> recoveryMutations() {
