@@ -122,6 +122,7 @@
         <pitest-maven.version>1.30.1</pitest-maven.version>
         <properties-maven-plugin.version>1.2.1</properties-maven-plugin.version>
         <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
+        <redisson.version>4.0.0</redisson.version>
     </properties>
 
     <dependencyManagement>

@@ -30,7 +30,6 @@
         <jgroups.version>5.5.7.Final</jgroups.version>
         <modulith.version>2.1.1</modulith.version>
         <pekko.version>1.7.0</pekko.version>
-        <redisson.version>4.0.0</redisson.version>
         <resilience4j.version>2.4.0</resilience4j.version>
         <maven.deploy.skip>true</maven.deploy.skip>
         <maven.install.skip>true</maven.install.skip>

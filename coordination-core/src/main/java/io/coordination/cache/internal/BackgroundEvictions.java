@@ -3,6 +3,7 @@ package io.coordination.cache.internal;
 import io.coordination.runtime.SerialTask;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ final class BackgroundEvictions {
 
     private final Removals removals;
     private final SerialTask task;
+    private final TimeSource time;
+    private final Scheduler scheduler;
 
     /** The batch in progress, which accepts no more evictions, so that they cannot delay it. Set by the task. */
     private volatile @Nullable Batch current;
@@ -26,11 +29,19 @@ final class BackgroundEvictions {
 
     BackgroundEvictions(Removals removals, TimeSource time, Scheduler scheduler, Executor workers) {
         this.removals = removals;
+        this.time = time;
+        this.scheduler = scheduler;
         this.task = new SerialTask("Repeating cache evictions", this::run, workers, time, scheduler);
     }
 
     void add(CacheChanges changes) {
         addAfter(changes, CompletableFuture.completedFuture(true));
+    }
+
+    void addAfter(CacheChanges changes, Duration delay) {
+        CompletableFuture<Boolean> due = new CompletableFuture<>();
+        scheduler.at(time.nanos() + delay.toNanos(), () -> due.complete(true));
+        addAfter(changes, due);
     }
 
     /** Applies the evictions when the future has completed. One of them must concern a shared cache. */

@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Changes that take effect together: first the evictions, then the values. Bounded, and not thread-safe. */
+/** Changes that take effect together: first the evictions, then the values. Not thread-safe. */
 public final class CacheChanges {
+
+    static final int MAX_KEYS = 100_000;
 
     private static final int MAX_VALUES = 10_000;
 
@@ -25,7 +27,7 @@ public final class CacheChanges {
         if (!clears.containsKey(slot.region())) {
             Set<CacheSlot> slots = evictions.computeIfAbsent(slot.region(), region -> new LinkedHashSet<>());
             slots.add(slot);
-            if (slots.size() > Evictions.MAX_SIZE) {
+            if (slots.size() > (slot.region().isShared() ? MAX_KEYS : Evictions.MAX_SIZE)) {
                 clear(slot.region(), ClearReason.TOO_MANY_KEYS);
             }
         }
@@ -33,9 +35,11 @@ public final class CacheChanges {
     }
 
     public CacheChanges clear(CacheRegion region, ClearReason reason) {
-        discardValues(value -> value.slot().region().equals(region));
-        evictions.remove(region);
-        clears.put(region, reason);
+        if (reason == ClearReason.REQUESTED || region.isClearable()) {
+            discardValues(value -> value.slot().region().equals(region));
+            evictions.remove(region);
+            clears.put(region, reason);
+        }
         return this;
     }
 
@@ -51,18 +55,25 @@ public final class CacheChanges {
     }
 
     private CacheChanges keepIf(boolean isCurrent, CacheValue value) {
-        if (!isCurrent || values.size() >= MAX_VALUES || values.putIfAbsent(value.slot(), value) != null) {
-            value.discard();
+        CacheValue dropped = isCurrent && hasRoomFor(value.slot()) ? values.put(value.slot(), value) : value;
+        if (dropped != null) {
+            dropped.discard();
         }
         return this;
     }
 
-    /** Adds later changes, whose values count as read no later than the given time. */
-    void addAll(CacheChanges later, long readAt) {
+    private boolean hasRoomFor(CacheSlot slot) {
+        CacheRegion region = slot.region();
+        long capacity = region.capacity();
+        Stream<CacheSlot> neighbors =
+                values.keySet().stream().filter(other -> other.region().equals(region));
+        return values.containsKey(slot)
+                || values.size() < MAX_VALUES && (values.size() < capacity || neighbors.count() < capacity);
+    }
+
+    void addAll(CacheChanges later) {
         addEvictions(later);
-        later.values.forEach((slot, value) -> keepIf(
-                later.evicts(slot) || !evicts(slot),
-                new CacheValue(slot, value.value(), Math.min(readAt, value.readAt()), value.settled())));
+        later.values.forEach((slot, value) -> keepIf(later.evicts(slot) || !evicts(slot), value));
     }
 
     public CacheChanges addEvictions(CacheChanges later) {
@@ -127,13 +138,18 @@ public final class CacheChanges {
         clears.forEach((region, reason) -> region.counts().clears(reason).increment());
     }
 
-    /** Returns the hashes of the evictions. A key without a usable hash becomes a clear. */
-    Evictions toHashes(Predicate<CacheSlot> hasUsableHash) {
+    /** Returns the hashes of the evictions. A key that is not portable becomes a clear. */
+    Evictions toHashes(Predicate<CacheValue> isCurrent) {
         Evictions hashes = new Evictions();
-        clears.forEach((region, reason) -> hashes.clear(region.id(), reason));
+        clears.forEach((region, reason) -> {
+            hashes.clear(region.id(), reason);
+            hashes.clear(region.scope(), reason);
+        });
         evictions.forEach((region, slots) -> slots.forEach(slot -> {
-            if (hasUsableHash.test(slot)) {
-                hashes.evict(region.id(), slot.keyHash());
+            if (slot.isPortable()) {
+                CacheValue value = values.get(slot);
+                boolean isKnown = value != null && isCurrent.test(value);
+                hashes.evict(region.id(), slot.keyHash(), isKnown ? slot.hashOf(value.value()) : CacheSlot.NO_HASH);
             } else {
                 hashes.clear(region.id(), ClearReason.UNSUPPORTED_KEY);
             }

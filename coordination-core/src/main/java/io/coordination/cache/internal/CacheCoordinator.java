@@ -4,6 +4,7 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +22,9 @@ public final class CacheCoordinator {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.cache");
 
+    /** After this time, an unreachable instance has discarded all loads from before an eviction. */
+    private static final Duration REPEAT_DELAY = Duration.ofSeconds(8);
+
     private final EvictionHistory history = new EvictionHistory();
 
     /** An eviction of everything, which lasts while this instance is stopped. */
@@ -31,6 +35,7 @@ public final class CacheCoordinator {
     private final EvictionExchange exchange;
     private final Removals removals;
     private final BackgroundEvictions background;
+    private final BackgroundEvictions repeats;
     private final IncomingEvictions incoming;
     private final WarningLimit warning = new WarningLimit();
     private volatile boolean hasStarted;
@@ -44,7 +49,8 @@ public final class CacheCoordinator {
         this.workers = workers;
         this.removals = new Removals(this::announce, time, scheduler, workers);
         this.background = new BackgroundEvictions(removals, time, scheduler, workers);
-        this.incoming = new IncomingEvictions(history, removals, background, time, scheduler, workers);
+        this.repeats = new BackgroundEvictions(removals, time, scheduler, workers);
+        this.incoming = new IncomingEvictions(history, removals, time);
         this.exchange = new EvictionExchange(settings, incoming, time, scheduler, workers);
 
         suspension.clear(Evictions.ALL, ClearReason.PAUSED);
@@ -68,8 +74,7 @@ public final class CacheCoordinator {
      * @param isIdle whether no work is running that will evict entries
      */
     public CompletableFuture<?> stop(boolean isIdle) {
-        boolean isComplete =
-                isIdle && incoming.isIdle() && background.isIdle() && removals.isIdle() && runningUpdates.get() == 0;
+        boolean isComplete = isIdle && background.isIdle() && removals.isIdle() && runningUpdates.get() == 0;
         var unused = history.begin(suspension);
         evictLocally(incoming.clearsOf(Removals.LOCAL, ClearReason.PAUSED));
         return exchange.stop(isComplete);
@@ -88,8 +93,8 @@ public final class CacheCoordinator {
         return history.now();
     }
 
-    public boolean isCurrent(CacheValue value) {
-        return history.isCurrent(value);
+    public boolean isCurrent(CacheSlot slot, long readAt) {
+        return history.isCurrent(slot, readAt);
     }
 
     /** Whether a reader must call {@link #isReadable}. Takes no lock. */
@@ -112,6 +117,13 @@ public final class CacheCoordinator {
             log.warn(
                     "A value is not cached, because this instance cannot receive evictions before it has started. Fill caches in an ApplicationRunner or on ApplicationReadyEvent. This is logged once.");
         }
+        if (changes.evictsFromSharedCache() && exchange.mayOverlookInstance()) {
+            repeats.addAfter(changes, REPEAT_DELAY);
+        }
+        return beginUpdate(changes);
+    }
+
+    private PendingUpdate beginUpdate(CacheChanges changes) {
         runningUpdates.incrementAndGet();
         return new PendingUpdate(changes, history, removals, background, exchange, runningUpdates::decrementAndGet);
     }
@@ -130,7 +142,7 @@ public final class CacheCoordinator {
     }
 
     private void announce(CacheChanges evictions) {
-        PendingUpdate update = begin(evictions);
+        PendingUpdate update = beginUpdate(evictions);
         var unused = update.confirmed.thenRunAsync(update::finish, workers);
     }
 }

@@ -5,12 +5,14 @@ import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
+import java.util.Map;
 
 /** A message between the caches of two instances. {@code docs/internals/wire.md} describes the format. */
 sealed interface CacheMessage {
 
     int NOTICE = 0;
     int CONFIRMATION = 1;
+    int VALUE_HASHES = 1;
 
     /** The process that has written the message. A voter may have forwarded it. */
     ProcessId origin();
@@ -47,6 +49,10 @@ sealed interface CacheMessage {
             out.octet(wantsConfirmation ? 1 : 0);
             write(out, evictions);
             write(out, blocked);
+            if (evictions.hasValueHashes()) {
+                out.octet(VALUE_HASHES);
+                evictions.keys.values().forEach(keys -> keys.values().forEach(out::fixed));
+            }
             return out.body();
         }
     }
@@ -86,7 +92,7 @@ sealed interface CacheMessage {
         evictions.keys.forEach((cache, keys) -> {
             out.fixed(cache);
             out.number(keys.size(), Evictions.MAX_SIZE);
-            keys.forEach(out::fixed);
+            keys.keySet().forEach(out::fixed);
         });
     }
 
@@ -96,16 +102,25 @@ sealed interface CacheMessage {
         int kind = in.choice(CONFIRMATION);
         ProcessId origin = readProcess(in);
         long sequence = in.number(Long.MAX_VALUE);
-        return kind == CONFIRMATION
-                ? new Confirmation(origin, readProcess(in), sequence)
-                : new Notice(
-                        origin,
-                        in.fixed(),
-                        sequence,
-                        in.choice(1) == 1,
-                        in.choice(1) == 1,
-                        readEvictions(in),
-                        readEvictions(in));
+        if (kind == CONFIRMATION) {
+            return new Confirmation(origin, readProcess(in), sequence);
+        }
+        Notice notice = new Notice(
+                origin,
+                in.fixed(),
+                sequence,
+                in.choice(1) == 1,
+                in.choice(1) == 1,
+                readEvictions(in),
+                readEvictions(in));
+        if (in.hasMore() && in.octet() == VALUE_HASHES) {
+            for (Map<Long, Long> keys : notice.evictions.keys.values()) {
+                for (Map.Entry<Long, Long> key : keys.entrySet()) {
+                    key.setValue(in.fixed());
+                }
+            }
+        }
+        return notice;
     }
 
     private static ProcessId readProcess(WireReader in) throws MalformedMessageException {
@@ -125,7 +140,7 @@ sealed interface CacheMessage {
         for (int caches = in.count(Evictions.MAX_SIZE, Long.BYTES); caches > 0; caches--) {
             long cache = in.fixed();
             for (int keys = in.count(Evictions.MAX_SIZE, Long.BYTES); keys > 0; keys--) {
-                evictions.evict(cache, in.fixed());
+                evictions.evict(cache, in.fixed(), CacheSlot.NO_HASH);
             }
         }
         return evictions;

@@ -8,13 +8,23 @@ import org.jspecify.annotations.Nullable;
  */
 public interface CacheSlot {
 
+    /** The hash of a value that equals no other. */
+    long NO_HASH = 0;
+
     CacheRegion region();
 
     /** The same for equal keys. A collision only causes a needless eviction. */
     long keyHash();
 
     /** Whether other instances compute the same hash. */
-    boolean isPortable();
+    default boolean isPortable() {
+        return true;
+    }
+
+    /** Returns a hash by which other instances recognize that they already have the value. */
+    default long hashOf(@Nullable Object value) {
+        return NO_HASH;
+    }
 
     void put(@Nullable Object value);
 

@@ -15,6 +15,10 @@ public record CacheValue(CacheSlot slot, @Nullable Object value, long readAt, Co
         this(slot, value, readAt, new CompletableFuture<>());
     }
 
+    CacheValue readNoLaterThan(long time) {
+        return new CacheValue(slot, value, Math.min(time, readAt), settled);
+    }
+
     void discard() {
         slot.region().counts().discardedLoads.increment();
         settled.complete(false);

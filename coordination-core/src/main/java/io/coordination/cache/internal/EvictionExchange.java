@@ -130,6 +130,10 @@ final class EvictionExchange {
         return problem;
     }
 
+    boolean mayOverlookInstance() {
+        return stepper.take(now -> protocol.sources.mayOverlookInstance());
+    }
+
     /** Returns false after a pause, until the caches have been cleared. Takes no lock. */
     boolean isCurrent() {
         return time.nanos() < currentUntil.get();

@@ -29,6 +29,8 @@ final class EvictionHistory {
         }
     }
 
+    private static final long ANY_KEY = 0;
+
     private final long[] keyEvictedAt = new long[1 << 16];
     private final long[] cacheClearedAt = new long[1 << 12];
     private final Set<Evictions> runningEvictions = new LinkedHashSet<>();
@@ -43,14 +45,14 @@ final class EvictionHistory {
         return time;
     }
 
-    boolean isCurrent(CacheValue value) {
-        long cache = value.slot().region().id();
-        long key = value.slot().keyHash();
+    boolean isCurrent(CacheSlot slot, long readAt) {
+        long cache = slot.region().id();
+        long key = slot.isPortable() ? slot.keyHash() : ANY_KEY;
         synchronized (this) {
-            return keyEvictedAt[index(keyEvictedAt, 31 * cache + key)] <= value.readAt()
-                    && cacheClearedAt[index(cacheClearedAt, cache)] <= value.readAt()
-                    && cacheClearedAt[index(cacheClearedAt, Evictions.ALL)] <= value.readAt()
-                    && runningEvictions.stream().noneMatch(running -> running.contains(cache, key));
+            return keyEvictedAt[index(keyEvictedAt, 31 * cache + key)] <= readAt
+                    && cacheClearedAt[index(cacheClearedAt, cache)] <= readAt
+                    && cacheClearedAt[index(cacheClearedAt, Evictions.ALL)] <= readAt
+                    && runningEvictions.stream().noneMatch(running -> running.contains(slot));
         }
     }
 
@@ -69,7 +71,7 @@ final class EvictionHistory {
     CompletableFuture<?> begin(Evictions evictions, List<Write> ownWrites) {
         List<CompletableFuture<?>> undone = new ArrayList<>();
         synchronized (this) {
-            ownWrites.forEach(write -> write.isRevoked = !isCurrent(write.value));
+            ownWrites.forEach(write -> write.isRevoked = !isCurrent(write.value.slot(), write.value.readAt()));
             if (!evictions.isEmpty()) {
                 runningEvictions.add(evictions);
                 revoke(evictions, undone);
@@ -81,8 +83,7 @@ final class EvictionHistory {
 
     private void revoke(Evictions evictions, List<CompletableFuture<?>> undone) {
         for (Write write : writes) {
-            CacheSlot slot = write.value.slot();
-            write.isRevoked |= evictions.contains(slot.region().id(), slot.keyHash());
+            write.isRevoked |= evictions.contains(write.value.slot());
             if (write.isRevoked && write.isRunning) {
                 overtaken.add(write);
                 undone.add(write.value.settled());
@@ -95,8 +96,10 @@ final class EvictionHistory {
             if (runningEvictions.remove(evictions)) {
                 long next = time + 1;
                 evictions.clears.keySet().forEach(cache -> cacheClearedAt[index(cacheClearedAt, cache)] = next);
-                evictions.keys.forEach((cache, keys) ->
-                        keys.forEach(key -> keyEvictedAt[index(keyEvictedAt, 31 * cache + key)] = next));
+                evictions.keys.forEach((cache, keys) -> {
+                    keyEvictedAt[index(keyEvictedAt, 31 * cache + ANY_KEY)] = next;
+                    keys.keySet().forEach(key -> keyEvictedAt[index(keyEvictedAt, 31 * cache + key)] = next);
+                });
                 time = next;
             }
         }

@@ -54,7 +54,7 @@ final class EvictionProtocol {
 
     private final Set<Evictions> blocked = new LinkedHashSet<>();
     private Evictions outgoing = new Evictions();
-    private Evictions incoming = new Evictions();
+    private Evictions incoming = new Evictions(CacheChanges.MAX_KEYS);
     private State state = State.STOPPED;
     private @Nullable ProcessId self;
     private long sequence;
@@ -97,6 +97,10 @@ final class EvictionProtocol {
     void publish(Evictions evictions) {
         outgoing.addAll(evictions);
         sendSoon();
+        if (outgoing.isHalfFull() && evictions.hasValueHashes()) {
+            // A warm-up must not become a clear
+            sendAt = sentAt;
+        }
     }
 
     /** Sends the published evictions at once, and returns the sequence number that is confirmed for them. */
@@ -140,7 +144,7 @@ final class EvictionProtocol {
     /** Returns what this process must evict. */
     Evictions takeIncoming() {
         Evictions taken = incoming;
-        incoming = new Evictions();
+        incoming = new Evictions(CacheChanges.MAX_KEYS);
         return taken;
     }
 
@@ -155,7 +159,7 @@ final class EvictionProtocol {
         }
         if (state != State.JOINED) {
             // This process caches nothing yet
-            incoming = new Evictions();
+            incoming = new Evictions(CacheChanges.MAX_KEYS);
         }
         if (state == State.JOINING && (sources.areAllHeard() || now >= joinDeadline)) {
             state = State.JOINED;

@@ -6,6 +6,7 @@ import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,6 +109,13 @@ final class EvictionSources {
                         .allMatch(silent -> now - silent.getValue() >= TIMEOUT || lostNodes.contains(silent.getKey()));
     }
 
+    /** Whether an instance may be running whose confirmations are not awaited. */
+    boolean mayOverlookInstance() {
+        return isInDoubt
+                || discoveryFailsSince != Alarm.NEVER
+                || !Collections.disjoint(lostNodes, silentSince.keySet());
+    }
+
     boolean areAllHeard() {
         return silentSince.isEmpty();
     }
@@ -145,7 +153,7 @@ final class EvictionSources {
         });
         sources.values().removeIf(source -> now - source.heardAt >= TIMEOUT);
         if (!lostNodes.isEmpty() && now >= lostClearAt) {
-            clear.accept(ClearReason.INSTANCE_LOST);
+            clear.accept(ClearReason.UNREACHABLE);
             scheduleLostClear(lostClearDelay, now);
         }
         problem = findProblem(now);

@@ -1,51 +1,34 @@
 package io.coordination.cache.internal;
 
-import io.coordination.runtime.SanitizingLogger;
-import io.coordination.runtime.SerialTask;
-import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /** Finds the caches for the evictions of other instances, and clears all caches in case of doubt. Thread-safe. */
 final class IncomingEvictions {
 
-    private static final Logger log = SanitizingLogger.named("io.coordination.cache");
-
-    /** Evictions reach a shared cache without links, so only a lost instance is a reason to clear it more often. */
-    private static final Duration SHARED_CLEAR_INTERVAL = Duration.ofMinutes(1);
+    /** A clear that is no older than this came after the crash that is noticed now. */
+    private static final long RECENT = Duration.ofSeconds(3).toNanos();
 
     private final Map<Long, Set<CacheRegion>> regions = new ConcurrentHashMap<>();
-    private final AtomicReference<@Nullable ClearReason> sharedClearReason = new AtomicReference<>();
     private final EvictionHistory history;
     private final Removals removals;
-    private final BackgroundEvictions background;
     private final TimeSource time;
-    private final SerialTask sharedClears;
-    private volatile long nextSharedClearAt;
     private Evictions lastBlocked = new Evictions();
 
-    IncomingEvictions(
-            EvictionHistory history,
-            Removals removals,
-            BackgroundEvictions background,
-            TimeSource time,
-            Scheduler scheduler,
-            Executor workers) {
+    /** When other instances have cleared regions after a crash, by their scopes. */
+    private final Map<Long, Long> clearedAt = new HashMap<>();
+
+    IncomingEvictions(EvictionHistory history, Removals removals, TimeSource time) {
         this.history = history;
         this.removals = removals;
-        this.background = background;
         this.time = time;
-        this.sharedClears = new SerialTask("Clearing shared caches", this::clearShared, workers, time, scheduler);
     }
 
     void register(CacheRegion region) {
@@ -60,10 +43,6 @@ final class IncomingEvictions {
         regions.computeIfPresent(region.id(), (id, known) -> known.remove(region) && known.isEmpty() ? null : known);
     }
 
-    boolean isIdle() {
-        return sharedClearReason.get() == null;
-    }
-
     /**
      * The result completes when the writes that the evictions have overtaken are undone. Calls must not overlap.
      *
@@ -71,6 +50,10 @@ final class IncomingEvictions {
      */
     CompletableFuture<?> apply(Evictions evictions, Evictions blocked) {
         clearForUnknownKeys(blocked);
+        if (blocked.clears.containsValue(ClearReason.INSTANCE_LOST)) {
+            // A cache that the sender does not know may be loaded from one that it is clearing
+            blocked.clear(Evictions.ALL, ClearReason.INSTANCE_LOST);
+        }
         var unused = history.begin(blocked);
         history.end(lastBlocked);
         lastBlocked = blocked;
@@ -93,38 +76,36 @@ final class IncomingEvictions {
         removals.removeOrRetry(clears, Removals.LOCAL);
         history.end(evictions);
         clears.countClears();
-        // With too many keys, the sender has removed the shared entries
-        if (doubt != null && doubt != ClearReason.TOO_MANY_KEYS) {
-            log.debug("Cleared the local caches: {}", doubt.label());
-            requestSharedClear(doubt);
-        }
+        clearSharedAfterCrash(evictions);
         return undone;
+    }
+
+    /** Evictions reach a shared cache without links, so only a crash can lose one. The first to notice it clears. */
+    private void clearSharedAfterCrash(Evictions evictions) {
+        clearedAt.values().removeIf(at -> time.nanos() - at > RECENT);
+        evictions.clears.forEach((scope, reason) -> {
+            if (reason == ClearReason.INSTANCE_LOST) {
+                clearedAt.put(scope, time.nanos());
+            }
+        });
+        if (clearedAt.remove(Evictions.ALL) != null) {
+            // Includes the local caches, which may have been loaded from the shared ones since their clear
+            CacheChanges all = clearsOf(Removals.ALL, ClearReason.INSTANCE_LOST);
+            if (!all.evictedRegions(Removals.SHARED).stream()
+                    .allMatch(region -> clearedAt.remove(region.scope()) != null)) {
+                removals.announcer.accept(all);
+            }
+        }
     }
 
     /** Also applies to a cache that is not in use yet, because its first load may read an older snapshot. */
     private void clearForUnknownKeys(Evictions evictions) {
         Map.copyOf(evictions.keys).forEach((cache, keys) -> {
-            if (!keys.stream().allMatch(key -> regionsOf(cache).stream().anyMatch(region -> region.recognizes(key)))) {
+            if (!keys.keySet().stream()
+                    .allMatch(key -> regionsOf(cache).stream().anyMatch(region -> region.recognizes(key)))) {
                 evictions.clear(cache, ClearReason.UNSUPPORTED_KEY);
             }
         });
-    }
-
-    private void requestSharedClear(ClearReason reason) {
-        if (!clearsOf(Removals.SHARED, reason).isEmpty()) {
-            sharedClearReason.set(reason);
-            long delay = reason == ClearReason.INSTANCE_LOST ? 0 : Math.max(0, nextSharedClearAt - time.nanos());
-            sharedClears.requestAfter(Duration.ofNanos(delay));
-        }
-    }
-
-    private void clearShared() {
-        nextSharedClearAt = time.nanos() + SHARED_CLEAR_INTERVAL.toNanos();
-        ClearReason reason = sharedClearReason.getAndSet(null);
-        if (reason != null) {
-            // Includes the local caches, which may have been loaded from the shared ones since their clear
-            background.add(clearsOf(Removals.ALL, reason));
-        }
     }
 
     CacheChanges clearsOf(Predicate<CacheRegion> filter, ClearReason reason) {

@@ -41,7 +41,7 @@ public final class PendingUpdate {
         this.background = background;
         this.exchange = exchange;
         this.onFinished = onFinished;
-        this.evictions = changes.toHashes(slot -> true);
+        this.evictions = changes.toHashes(value -> history.isCurrent(value.slot(), value.readAt()));
         this.writes = changes.values.values().stream().map(Write::new).toList();
         CompletableFuture<?> overtakenWritesUndone = history.begin(evictions, writes);
         if (changes.hasEvictions()) {
@@ -53,14 +53,14 @@ public final class PendingUpdate {
         changes.evictions.forEach((region, slots) -> region.counts().sent.add(slots.size()));
         changes.clears.keySet().forEach(region -> region.counts().sent.increment());
         changes.countClears();
-        Evictions portable = changes.toHashes(CacheSlot::isPortable);
+
         if (changes.evictsFromSharedCache()) {
             if (changes.evictsSeveralEntries()) {
-                unblock = exchange.block(portable);
+                unblock = exchange.block(evictions);
             }
-            confirmed = CompletableFuture.allOf(exchange.publishAndConfirm(portable), overtakenWritesUndone);
+            confirmed = CompletableFuture.allOf(exchange.publishAndConfirm(evictions), overtakenWritesUndone);
         } else {
-            exchange.publish(portable);
+            exchange.publish(evictions);
         }
         removals.removeOrRetry(changes, Removals.LOCAL);
     }
@@ -85,7 +85,7 @@ public final class PendingUpdate {
         history.end(evictions);
         try {
             for (Write write : writes) {
-                if (isRemoved && history.admit(write)) {
+                if (isRemoved && exchange.isCurrent() && history.admit(write)) {
                     store(write);
                 }
             }
@@ -107,7 +107,7 @@ public final class PendingUpdate {
             }
             throw failure;
         }
-        if (history.keep(write)) {
+        if (exchange.isCurrent() && history.keep(write)) {
             write.value.settled().complete(true);
         } else {
             removals.removeOrRetry(new CacheChanges().evict(slot), Removals.ALL);

@@ -24,7 +24,7 @@ final class Removals {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final Outage outage = new Outage("An eviction", "cache", SanitizingLogger.named("io.coordination.cache"));
-    private final Consumer<CacheChanges> announcer;
+    final Consumer<CacheChanges> announcer;
     private final TimeSource time;
     private final SerialTask retries;
 
@@ -65,8 +65,9 @@ final class Removals {
     private List<CacheRegion> remove(CacheChanges changes, Predicate<CacheRegion> filter) {
         List<CacheRegion> failed = new ArrayList<>();
         for (CacheRegion region : changes.evictedRegions(filter)) {
-            Set<CacheSlot> slots = changes.evictions.get(region);
-            if (!attempt(slots == null ? region::clear : () -> region.remove(slots))) {
+            ClearReason reason = changes.clears.get(region);
+            Set<CacheSlot> slots = changes.evictions.getOrDefault(region, Set.of());
+            if (!attempt(reason != null ? () -> region.clear(reason) : () -> region.remove(slots))) {
                 failed.add(region);
             }
         }
@@ -86,6 +87,8 @@ final class Removals {
     private void retryLater(CacheChanges changes, List<CacheRegion> failed) {
         synchronized (this) {
             unfinished.addEvictions(changes);
+            // Only a region that cannot be cleared grows so large
+            unfinished.evictions.values().removeIf(slots -> slots.size() > 2 * CacheChanges.MAX_KEYS);
             failingRegions.addAll(failed);
         }
         retries.requestAfter(RETRY_DELAY);

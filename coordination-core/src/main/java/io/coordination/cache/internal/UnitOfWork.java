@@ -37,8 +37,12 @@ public final class UnitOfWork {
     public UnitOfWork(@Nullable UnitOfWork parent, long beganAt, boolean isReadOnly) {
         this.parent = parent;
         this.parentSuspensionsAtBegin = parent == null ? 0 : parent.suspensions.get();
-        this.beganAt = parent == null ? beganAt : Math.min(beganAt, parent.beganAt);
+        this.beganAt = beganAt;
         this.isReadOnly = isReadOnly && (parent == null || parent.isReadOnly);
+    }
+
+    public boolean hasParent() {
+        return parent != null;
     }
 
     public long beganAt() {
@@ -57,6 +61,11 @@ public final class UnitOfWork {
 
     public boolean readsOnlyCommittedData() {
         return isReadOnly && !hasChanges();
+    }
+
+    /** Makes even a read-only unit hold back its loads. */
+    public void holdLoads() {
+        hasChanges = true;
     }
 
     /** Whether this unit or a parent holds back any change. Takes no lock. */
@@ -78,7 +87,7 @@ public final class UnitOfWork {
     public CacheChanges add(CacheChanges changes) {
         return withLock(() -> {
             boolean hasOnlyCommittedData = readsOnlyCommittedData() && !changes.hasEvictions();
-            pending.addAll(changes, beganAt);
+            pending.addAll(changes);
             if (outcome != null) {
                 return release(outcome == Outcome.ROLLED_BACK ? Outcome.UNKNOWN : outcome);
             }
@@ -113,6 +122,7 @@ public final class UnitOfWork {
         pending = new CacheChanges();
         hasChanges = false;
         released.discardValues(value -> result != Outcome.COMMITTED);
+        released.values.replaceAll((slot, value) -> value.readNoLaterThan(beganAt));
         if (parent == null || released.isEmpty()) {
             return result == Outcome.ROLLED_BACK ? new CacheChanges() : released;
         }

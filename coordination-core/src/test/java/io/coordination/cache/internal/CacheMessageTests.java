@@ -9,6 +9,7 @@ import io.coordination.cache.internal.CacheMessage.Notice;
 import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,7 @@ class CacheMessageTests {
     void messagesHaveTheDocumentedFormat() throws Exception {
         Evictions evictions = new Evictions();
         evictions.clear(1, ClearReason.TOO_MANY_KEYS);
-        evictions.evict(2, -1);
+        evictions.evict(2, -1, CacheSlot.NO_HASH);
         Evictions blocked = new Evictions();
         blocked.clear(4, ClearReason.REQUESTED);
 
@@ -65,13 +66,26 @@ class CacheMessageTests {
     @ValueSource(ints = {1, 30, 1_990, 5_000})
     void anyNumberOfEvictionsFitsIntoOneMessage(int caches) throws Exception {
         Evictions evictions = new Evictions();
-        IntStream.range(0, 100_000).forEach(key -> evictions.evict(1 + key % caches, key));
+        IntStream.range(0, 100_000).forEach(key -> evictions.evict(1 + key % caches, key, CacheSlot.NO_HASH));
 
         Notice received =
                 (Notice) CacheMessage.read(new Notice(ORIGIN, 9, 3, false, false, evictions, evictions).toBody());
 
-        assertThat(IntStream.range(0, 100_000)
-                        .filter(key -> !received.evictions().contains(1 + key % caches, key)))
+        assertThat(IntStream.range(0, 100_000).filter(key -> !contains(received.evictions(), 1 + key % caches, key)))
                 .isEmpty();
+    }
+
+    private static boolean contains(Evictions evictions, long cache, long key) {
+        return evictions.clears.containsKey(Evictions.ALL)
+                || evictions.clears.containsKey(cache)
+                || evictions.keys.get(cache).containsKey(key);
+    }
+
+    @Test
+    void hashesOfValuesFollowTheReleasedFields() throws Exception {
+        String notice = NOTICE + "01" + "0000000000000007";
+
+        assertThat(((Notice) read(notice)).evictions().keys).isEqualTo(Map.of(2L, Map.of(-1L, 7L)));
+        assertThat(hex(read(notice))).isEqualTo(notice);
     }
 }

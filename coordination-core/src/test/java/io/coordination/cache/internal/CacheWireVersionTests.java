@@ -41,9 +41,9 @@ class CacheWireVersionTests {
     private static Map<String, CacheMessage> samples() {
         Evictions none = new Evictions();
         Evictions keys = new Evictions();
-        keys.evict(1, Long.MIN_VALUE);
-        keys.evict(1, 2);
-        keys.evict(-3, 4);
+        keys.evict(1, Long.MIN_VALUE, CacheSlot.NO_HASH);
+        keys.evict(1, 2, CacheSlot.NO_HASH);
+        keys.evict(-3, 4, CacheSlot.NO_HASH);
         Evictions everything = new Evictions();
         everything.clear(Evictions.ALL, ClearReason.INSTANCE_LOST);
         Evictions clears = new Evictions();

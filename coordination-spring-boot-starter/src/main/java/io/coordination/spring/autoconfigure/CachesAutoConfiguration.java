@@ -36,7 +36,8 @@ public final class CachesAutoConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static CoordinatedCaches coordinationCaches(Environment environment) {
-        return new CoordinatedCaches(names(environment));
+        CoordinationCacheProperties properties = bind(environment);
+        return new CoordinatedCaches(properties.names(), properties.local(), properties.shared());
     }
 
     @Bean
@@ -84,17 +85,15 @@ public final class CachesAutoConfiguration {
     }
 
     /** A post-processor must not depend on the bean of the properties. */
-    private static List<String> names(Environment environment) {
-        return Binder.get(environment)
-                .bindOrCreate("coordination.caches", CoordinationCacheProperties.class)
-                .names();
+    private static CoordinationCacheProperties bind(Environment environment) {
+        return Binder.get(environment).bindOrCreate("coordination.caches", CoordinationCacheProperties.class);
     }
 
     static final class OnNamesCondition extends SpringBootCondition {
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            List<String> names = names(context.getEnvironment());
+            List<String> names = bind(context.getEnvironment()).names();
             return new ConditionOutcome(!names.isEmpty(), CoordinatedCaches.PROPERTY + " is " + names);
         }
     }

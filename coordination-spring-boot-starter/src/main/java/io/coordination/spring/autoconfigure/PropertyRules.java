@@ -26,6 +26,7 @@ import io.coordination.spring.autoconfigure.CoordinationProperties.Redis;
 import io.coordination.spring.autoconfigure.ElectionProperties.Group;
 import io.coordination.spring.autoconfigure.MessageProperties.Topic;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.validation.Errors;
@@ -52,6 +53,10 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
             reject(
                     "caches.names",
                     "Each name must be the exact name of a cache, or * for all caches. Patterns and unresolved placeholders match no cache.");
+        }
+        if (!Collections.disjoint(
+                properties.caches().local(), properties.caches().shared())) {
+            reject("caches.shared", "A cache cannot also be in coordination.caches.local. List it only once.");
         }
         if (properties.page().slow().isNegative()) {
             reject("page.slow", "The duration must be 0s or more.");

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,10 +21,13 @@ import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostP
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
+import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -34,7 +39,7 @@ public final class CachePostProcessor
 
     private final CoordinatedCaches caches;
     private final ConfigurableListableBeanFactory beans;
-    private final List<CacheManagerAdvice> managers = new CopyOnWriteArrayList<>();
+    private final List<CacheManager> managers = new CopyOnWriteArrayList<>();
     private final Set<String> selectedCacheBeans = new CopyOnWriteArraySet<>();
     private final Set<String> problems = new CopyOnWriteArraySet<>();
 
@@ -61,20 +66,28 @@ public final class CachePostProcessor
     public Object postProcessAfterInitialization(Object bean, String name) {
         caches.transactions.observe(bean);
         if (bean instanceof CacheManager manager) {
-            CacheManagerAdvice decorator = new CacheManagerAdvice(manager, caches);
+            ProxyFactory factory = proxyFactoryFor(bean.getClass());
+            factory.setTarget(bean);
+            factory.addAdvice(new CacheManagerAdvice(manager, caches));
+            CacheManager proxy = (CacheManager) factory.getProxy(beans.getBeanClassLoader());
             if (beans.containsBeanDefinition(name)
                     && beans.getBeanDefinition(name).isSingleton()) {
-                managers.add(decorator);
+                managers.add(proxy);
             }
-            ProxyFactory proxy = proxyFactoryFor(bean.getClass());
-            proxy.setTarget(bean);
-            proxy.addAdvice(decorator);
-            return proxy.getProxy(beans.getBeanClassLoader());
+            return proxy;
         } else if (bean.getClass() == CacheInterceptor.class) {
             CacheInterceptor replacement = new CoordinatedCacheInterceptor((CacheInterceptor) bean, caches);
             replacement.setBeanFactory(beans);
             return replacement;
-        } else if (bean instanceof Cache cache && caches.isUndecorated(cache)) {
+        } else if (bean instanceof Cache cache && caches.isSelected(cache.getName()) && !caches.isDecorated(cache)) {
+            boolean hasOnlyInterface = beans.containsBeanDefinition(name)
+                    && beans.getMergedBeanDefinition(name).getResolvableType().resolve() == Cache.class;
+            Cache decorated = caches.expose(cache.getName(), cache);
+            Object replacement =
+                    hasOnlyInterface || decorated == cache ? decorated : new CacheBeanProxy(cache, decorated).create();
+            if (replacement != null) {
+                return replacement;
+            }
             selectedCacheBeans.add(name);
         } else if (bean instanceof CacheAspectSupport) {
             problems.add("The bean " + name + " must be Spring's own CacheInterceptor, but is a "
@@ -96,17 +109,59 @@ public final class CachePostProcessor
         return factory;
     }
 
-    /** Reports all unsupported caches that exist by now. A later one fails at its first use. */
+    /** Reports all unsupported caches that a manager, an annotation or the configuration names. */
     @Override
     public void afterSingletonsInstantiated() {
         Set<String> known = new TreeSet<>();
-        managers.forEach(manager -> known.addAll(manager.checkCaches(problems::add)));
+        for (CacheManager manager : managers) {
+            attempt(() -> {
+                known.addAll(manager.getCacheNames());
+                List.copyOf(manager.getCacheNames()).forEach(name -> check(() -> manager, name));
+            });
+        }
+        forEachOperation(operation -> operation.getCacheNames().forEach(name -> {
+            String manager = operation.getCacheManager();
+            if (known.add(name) && operation.getCacheResolver().isEmpty()) {
+                check(() -> manager.isEmpty() ? defaultManager() : beans.getBean(manager, CacheManager.class), name);
+            }
+        }));
+        Set<String> unknown = new TreeSet<>(caches.names());
+        unknown.removeIf(name -> known.contains(name) || name.equals(CoordinatedCaches.ALL));
+        unknown.forEach(name -> check(this::defaultManager, name));
         selectedCacheBeans.forEach(this::checkInjections);
+        problems.addAll(caches.regions.problems);
         if (!problems.isEmpty()) {
             throw caches.invalidNames(String.join("\n", problems));
+        } else if (!unknown.isEmpty()) {
+            log.warn(
+                    "{} lists {}, but the annotations and cache managers only name {}. Check the spelling, unless this instance creates these caches later or does not use them.",
+                    CoordinatedCaches.PROPERTY,
+                    unknown,
+                    known);
         }
-        if (!caches.names().contains(CoordinatedCaches.ALL) && !known.containsAll(caches.names())) {
-            warnAboutUnknownNames(known);
+    }
+
+    private CacheManager defaultManager() {
+        Assert.state(
+                managers.size() == 1 || beans.getBeanNamesForType(CachingConfigurer.class).length == 0,
+                "A CachingConfigurer may choose another manager.");
+        return beans.getBean(CacheManager.class);
+    }
+
+    private void check(Supplier<CacheManager> manager, String name) {
+        attempt(() -> {
+            Cache cache = caches.isSelected(name) ? manager.get().getCache(name) : null;
+            if (cache != null && caches.decorate(name, cache) instanceof CoordinatedCache coordinated) {
+                coordinated.region();
+            }
+        });
+    }
+
+    private static void attempt(Runnable check) {
+        try {
+            check.run();
+        } catch (RuntimeException failure) {
+            log.debug("A cache is checked at its first use, because it may need a tenant or a request", failure);
         }
     }
 
@@ -115,13 +170,12 @@ public final class CachePostProcessor
             if (beans.containsBean(user) && !beans.isTypeMatch(user, CacheManager.class)) {
                 problems.add(
                         "The bean " + user + " must not inject the cache " + cacheBean
-                                + ", because its evictions would stay on this instance. Inject the CacheManager, and call getCache.");
+                                + ", because its evictions would stay on this instance. Give the @Bean method of the cache the return type Cache.");
             }
         }
     }
 
-    /** Only a warning, because code can ask a manager for any name. */
-    private void warnAboutUnknownNames(Set<String> known) {
+    private void forEachOperation(Consumer<CacheOperation> action) {
         CacheOperationSource annotations = new AnnotationCacheOperationSource(false);
         for (String bean : beans.getBeanDefinitionNames()) {
             Object singleton = beans.getSingleton(bean);
@@ -134,19 +188,8 @@ public final class CachePostProcessor
                         target,
                         method -> Stream.ofNullable(annotations.getCacheOperations(method, target))
                                 .flatMap(Collection::stream)
-                                .forEach(operation -> known.addAll(operation.getCacheNames())));
+                                .forEach(action));
             }
-        }
-        List<String> unknown = caches.names().stream()
-                .filter(name -> !known.contains(name))
-                .sorted()
-                .toList();
-        if (!unknown.isEmpty()) {
-            log.warn(
-                    "{} lists {}, but the annotations and cache managers only name {}. Check the spelling, unless this instance creates these caches later or does not use them.",
-                    CoordinatedCaches.PROPERTY,
-                    unknown,
-                    known);
         }
     }
 }

@@ -2,6 +2,8 @@ package io.coordination.spring.internal.cache;
 
 import io.coordination.cache.internal.CacheRegion;
 import io.coordination.cache.internal.CacheSlot;
+import io.coordination.spring.internal.cache.CacheStorage.Slot;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache.ValueWrapper;
 
@@ -10,20 +12,44 @@ interface CacheStorage {
 
     CacheRegion region();
 
-    Slot slot(Object key);
+    Slot slot(CacheRegion region, Object key);
 
-    /** Returns a storage that keeps the calling thread's tenant on any thread. */
-    default CacheStorage forCallingThread() {
-        return this;
-    }
+    Customization customization();
 
-    /** Refuses the read of an entry that an eviction would not find. */
-    default void checkRead(Object key) {}
+    /** Whether a read of the cache loads and stores a missing value. Must be called before each read. */
+    boolean loadsOnRead();
 
     interface Slot extends CacheSlot {
 
-        /** Reads the entry after a miss. May block. */
+        /** What is assumed for a cache that does not tell its time to live. */
+        Duration UNKNOWN_TIME_TO_LIVE = Duration.ofSeconds(1);
+
+        Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
+
+        Customization customization();
+
+        /** Reads the entry without the cache's own loader. May block. */
         @Nullable
         ValueWrapper readAgain();
+
+        Duration timeToLive(@Nullable Object value);
+
+        /** Captures the value as the cache would. Throws if that is not possible. */
+        ValueSnapshot snapshot(Object value);
+
+        void store(@Nullable Object value);
+
+        @Override
+        default void put(@Nullable Object value) {
+            ValueWrapper stored = HeldValue.toStore(value);
+            if (stored == null) {
+                region().counts().discardedLoads.increment();
+            } else {
+                store(stored.get());
+            }
+        }
+
+        /** Reports that the cache's own loader may have stored a value. */
+        default void onLoaded() {}
     }
 }

@@ -2,19 +2,24 @@ package io.coordination.spring.internal.cache;
 
 import io.coordination.cache.internal.CacheChanges;
 import io.coordination.cache.internal.CacheCoordinator;
+import io.coordination.cache.internal.CacheValue;
 import io.coordination.cache.internal.PendingUpdate;
 import io.coordination.cache.internal.UnitOfWork;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.runtime.internal.WarningLimit;
+import io.coordination.spring.internal.cache.CacheStorage.Slot;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /** Applies changes on the calling thread, or on a worker if the caller must not block. Thread-safe. */
@@ -42,8 +47,26 @@ final class CacheUpdates {
 
     private final WarningLimit warning = new WarningLimit();
 
-    CacheUpdates(CacheCoordinator coordinator) {
+    private final LongSupplier clock;
+
+    CacheUpdates(CacheCoordinator coordinator, LongSupplier clock) {
         this.coordinator = coordinator;
+        this.clock = clock;
+    }
+
+    /** Prepares a value to wait for a commit. */
+    CacheValue hold(Slot slot, @Nullable Object value, long readAt) {
+        try {
+            Assert.state(slot.customization() != Customization.LOOKUPS, "The cache may depend on the current tenant.");
+            return new CacheValue(slot, new HeldValue(value, slot::snapshot, slot.timeToLive(value), clock), readAt);
+        } catch (RuntimeException failure) {
+            if (warning.once(slot.region().id())) {
+                log.warn(
+                        "A value cannot wait for its commit, and is not cached. Load it without a transaction, or in a read-only one. This is logged once for each cache.",
+                        failure);
+            }
+            return new CacheValue(slot, null, CacheCoordinator.UNKNOWN_TIME);
+        }
     }
 
     /** Throws the exception with which a cache refuses a value. */
@@ -82,6 +105,7 @@ final class CacheUpdates {
             applyAndLogFailure(changes);
             return CompletableFuture.completedFuture(true);
         }
+        changes.discardValues(value -> ((Slot) value.slot()).customization() == Customization.LOOKUPS);
         openWork.incrementAndGet();
         try {
             return CompletableFuture.runAsync(() -> applyAndLogFailure(changes), workers)

@@ -2,16 +2,14 @@ package io.coordination.spring.internal.cache;
 
 import io.coordination.cache.internal.CacheChanges;
 import io.coordination.cache.internal.CacheCoordinator;
-import io.coordination.cache.internal.CacheSlot;
-import io.coordination.cache.internal.CacheValue;
+import io.coordination.spring.internal.cache.CacheStorage.Slot;
 import io.coordination.spring.internal.cache.CacheTransactions.Failures;
 import org.jspecify.annotations.Nullable;
-import org.springframework.cache.Cache.ValueWrapper;
 
-/** The cache of one blocking call of a {@code @Cacheable} method. It misses once, and its {@code put} fills that miss. */
+/** The cache of one blocking call of a {@code @Cacheable} method. Its {@code put} fills its miss. */
 final class CacheableView extends CoordinatedCache {
 
-    private record Miss(Object key, CacheSlot slot, long time, Failures failures) {}
+    private record Miss(Object key, Slot slot, long time, Failures failures) {}
 
     private @Nullable Miss miss;
 
@@ -25,18 +23,12 @@ final class CacheableView extends CoordinatedCache {
     }
 
     @Override
-    @Nullable
-    ValueWrapper read(Object key) {
-        return missOf(key) == null ? super.read(key) : null;
-    }
-
-    @Override
     void onMiss(Object key) {
         if (missOf(key) == null) {
             miss = new Miss(
                     key,
                     slot(key),
-                    parts.transactions().readTime(),
+                    loadTime(currentUnit()),
                     parts.transactions().failures());
         }
     }
@@ -44,10 +36,7 @@ final class CacheableView extends CoordinatedCache {
     @Override
     public void put(Object key, @Nullable Object value) {
         Miss filled = missOf(key);
-        submit(new CacheChanges()
-                .fill(
-                        filled == null
-                                ? new CacheValue(slot(key), value, CacheCoordinator.UNKNOWN_TIME)
-                                : new CacheValue(filled.slot, value, unlessRolledBack(filled.time, filled.failures))));
+        long readAt = filled == null ? CacheCoordinator.UNKNOWN_TIME : unlessRolledBack(filled.time, filled.failures);
+        submit(new CacheChanges().fill(loaded(filled == null ? slot(key) : filled.slot, value, readAt, currentUnit())));
     }
 }

@@ -11,7 +11,6 @@ import io.coordination.spring.internal.cache.CacheTransactions.Failures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -132,32 +131,29 @@ final class CachedCall {
 
     Cache decorate(CoordinatedCache.Parts parts, CacheOperation operation) {
         isCoordinated = true;
-        CacheStorage storage = parts.storage().forCallingThread();
-        if (operation instanceof CacheableOperation) {
-            return new CallCache(parts, storage, CacheChanges::fill);
+        CallCache cache = new CallCache(parts, operation);
+        if (!(operation instanceof CacheableOperation)) {
+            changedRegions.add(cache.region);
         }
-        changedRegions.add(storage.region());
-        return new CallCache(parts, storage, CacheChanges::put);
+        return cache;
     }
 
     private final class CallCache extends CoordinatedCache {
-        private final CacheStorage storage;
-        private final BiFunction<CacheChanges, CacheValue, CacheChanges> putOrFill;
 
-        CallCache(Parts parts, CacheStorage storage, BiFunction<CacheChanges, CacheValue, CacheChanges> putOrFill) {
+        private final CacheOperation operation;
+
+        /** Keeps the caller's tenant on any thread. */
+        private final CacheRegion region;
+
+        CallCache(Parts parts, CacheOperation operation) {
             super(parts);
-            this.storage = storage;
-            this.putOrFill = putOrFill;
-        }
-
-        @Override
-        Slot slot(Object key) {
-            return storage.slot(key);
+            this.operation = operation;
+            this.region = parts.storage().region();
         }
 
         @Override
         CacheRegion region() {
-            return storage.region();
+            return region;
         }
 
         @Override
@@ -183,8 +179,8 @@ final class CachedCall {
                 return found;
             }
             return subscribed.<@Nullable Object>thenCompose(known -> {
-                boolean isOutdated = readAt != updates.coordinator.now()
-                        && !updates.coordinator.isCurrent(new CacheValue(slot(key), null, readAt));
+                boolean isOutdated =
+                        readAt != updates.coordinator.now() && !updates.coordinator.isCurrent(slot(key), readAt);
                 return isOutdated || isHidden(key, unit)
                         ? CompletableFuture.completedFuture(readPending(key, unit))
                         : found.thenApply(value -> value);
@@ -193,7 +189,11 @@ final class CachedCall {
 
         @Override
         public void put(Object key, @Nullable Object value) {
-            submit(putOrFill.apply(new CacheChanges(), new CacheValue(slot(key), value, beganAt)));
+            boolean isLoad = operation instanceof CacheableOperation;
+            Slot slot = isLoad ? slot(key) : evictedSlot(key);
+            CacheValue result =
+                    unit.hasParent() ? updates.hold(slot, value, beganAt) : new CacheValue(slot, value, beganAt);
+            submit(isLoad ? new CacheChanges().fill(result) : new CacheChanges().put(result));
         }
 
         @Override

@@ -72,9 +72,42 @@ class CoordinatedCache implements Cache {
 
     @Nullable
     ValueWrapper read(Object key) {
-        parts.storage.checkRead(key);
         UnitOfWork transaction = currentUnit();
-        return isHidden(key, transaction) ? readPending(key, transaction) : parts.target.get(key);
+        boolean isHidden = isHidden(key, transaction);
+        ValueWrapper pending = isHidden ? readPending(key, transaction) : null;
+        if (parts.storage.loadsOnRead() && pending == null) {
+            return readThrough(key, isHidden);
+        }
+        return isHidden ? pending : parts.target.get(key);
+    }
+
+    /** The cache's own loader stores its value at once. One that is outdated or uncommitted is taken out again. */
+    private @Nullable ValueWrapper readThrough(Object key, boolean isHidden) {
+        Slot slot = slot(key);
+        long now = parts.updates.coordinator.now();
+        if (isHidden) {
+            slot.remove();
+        }
+        ValueWrapper hit = slot.readAgain();
+        long readAt = hit != null ? now : parts.transactions.readTime();
+        UnitOfWork transaction = hit != null ? null : joinTransaction();
+        ValueWrapper found = hit != null ? hit : parts.target.get(key);
+        slot.onLoaded();
+        if (!parts.updates.coordinator.isCurrent(slot, readAt)
+                || transaction != null && !transaction.readsOnlyCommittedData()) {
+            slot.remove();
+            if (found != null && transaction != null) {
+                submit(new CacheChanges().fill(loaded(slot, found.get(), now, transaction)));
+            }
+        }
+        return found;
+    }
+
+    /** A caller that brings a loader or a value does not use that of the cache. */
+    private @Nullable ValueWrapper readStored(Object key) {
+        boolean wouldLoad = parts.storage.loadsOnRead()
+                && (isHidden(key, currentUnit()) || slot(key).readAgain() == null);
+        return wouldLoad ? readPending(key, currentUnit()) : read(key);
     }
 
     /** Whether the caller must not see the entry that is in the cache. */
@@ -93,13 +126,13 @@ class CoordinatedCache implements Cache {
         return unit == null
                 ? null
                 : unit.find(slot(key))
-                        .filter(parts.updates.coordinator::isCurrent)
-                        .map(pending -> new SimpleValueWrapper(pending.value()))
+                        .filter(pending -> parts.updates.coordinator.isCurrent(pending.slot(), pending.readAt()))
+                        .map(pending -> HeldValue.toRead(pending.value()))
                         .orElse(null);
     }
 
-    Slot slot(Object key) {
-        return parts.storage.slot(key);
+    final Slot slot(Object key) {
+        return parts.storage.slot(region(), key);
     }
 
     void onMiss(Object key) {
@@ -120,7 +153,7 @@ class CoordinatedCache implements Cache {
 
     @Override
     public @Nullable CompletableFuture<?> retrieve(Object key) {
-        parts.storage.checkRead(key);
+        region();
         UnitOfWork transaction = currentUnit();
         if (!isHidden(key, transaction)) {
             return parts.target.retrieve(key);
@@ -134,7 +167,7 @@ class CoordinatedCache implements Cache {
     @Override
     @SuppressWarnings("unchecked")
     public <T> @Nullable T get(Object key, Callable<T> loader) {
-        ValueWrapper found = read(key);
+        ValueWrapper found = readStored(key);
         return (T) (found != null ? found.get() : load(key, loader));
     }
 
@@ -142,13 +175,29 @@ class CoordinatedCache implements Cache {
         Slot slot = slot(key);
         UnitOfWork transaction = parts.transactions.join();
         Supplier<CacheValue> loadAndFill = () -> {
-            long readAt = parts.transactions.readTime();
+            long readAt = loadTime(transaction);
             Failures before = parts.transactions.failures();
-            CacheValue value = new CacheValue(slot, call(key, loader), unlessRolledBack(readAt, before));
+            Object result = call(key, loader);
+            CacheValue value = loaded(slot, result, unlessRolledBack(readAt, before), transaction);
             parts.updates.apply(addTo(transaction, new CacheChanges().fill(value)));
-            return value;
+            return new CacheValue(slot, result, readAt, value.settled());
         };
         return parts.loads.load(slot, transaction, loadAndFill);
+    }
+
+    /** A transaction accounts for the age of its snapshot when it releases a value. Until then it may reuse the value. */
+    final long loadTime(@Nullable UnitOfWork transaction) {
+        return transaction != null ? parts.updates.coordinator.now() : parts.transactions.readTime();
+    }
+
+    final CacheValue loaded(Slot slot, @Nullable Object value, long readAt, @Nullable UnitOfWork transaction) {
+        if (transaction == null
+                || transaction.readsOnlyCommittedData()
+                        && parts.updates.coordinator.isCurrent(slot, transaction.beganAt())) {
+            return new CacheValue(slot, value, readAt);
+        }
+        transaction.holdLoads();
+        return parts.updates.hold(slot, value, readAt);
     }
 
     private static @Nullable Object call(Object key, Callable<?> loader) {
@@ -174,10 +223,12 @@ class CoordinatedCache implements Cache {
         }
         Slot slot = slot(key);
         UnitOfWork transaction = joinTransaction();
-        long readAt = transaction != null ? transaction.beganAt() : parts.transactions.readTime();
+        long loadedAt = loadTime(transaction);
+        long readAt = transaction != null ? transaction.beganAt() : loadedAt;
         Supplier<CompletableFuture<@Nullable Object>> loadAndFill = () -> loader.get()
                 .thenCompose(value -> parts.updates
-                        .applyAsync(addTo(transaction, new CacheChanges().fill(new CacheValue(slot, value, readAt))))
+                        .applyAsync(
+                                addTo(transaction, new CacheChanges().fill(loaded(slot, value, loadedAt, transaction))))
                         .thenApply(stored -> value));
 
         return (CompletableFuture<T>) lookup.<@Nullable Object>thenCompose(found -> {
@@ -185,7 +236,7 @@ class CoordinatedCache implements Cache {
                 return CompletableFuture.completedFuture(unwrap(found));
             }
             UnitOfWork unit = transaction != null ? transaction : currentUnit();
-            if (unit != null && unit.evicts(slot)) {
+            if (unit != null && unit.evicts(slot) || slot.customization() == Customization.LOOKUPS) {
                 return loader.get().thenApply(value -> value);
             }
             boolean mayBeShared = transaction == null || transaction.readsOnlyCommittedData();
@@ -206,8 +257,7 @@ class CoordinatedCache implements Cache {
 
     @Override
     public void put(Object key, @Nullable Object value) {
-        Slot slot = slot(key);
-        parts.misses.warnIfMissed(slot, getName());
+        Slot slot = evictedSlot(key);
         submit(new CacheChanges().put(toValue(slot, value)));
     }
 
@@ -222,18 +272,28 @@ class CoordinatedCache implements Cache {
             submit(new CacheChanges().fill(offered));
             return offered;
         };
-        ValueWrapper found = read(key);
+        ValueWrapper found = readStored(key);
         Object existing = found != null ? found.get() : parts.loads.load(slot, transaction, fill);
         return wasAbsent.get() ? null : new SimpleValueWrapper(existing);
     }
 
     private CacheValue toValue(Slot slot, @Nullable Object value) {
-        return new CacheValue(slot, value, Math.min(parts.misses.take(slot), parts.transactions.readTime()));
+        long readAt = Math.min(parts.misses.take(slot), parts.transactions.readTime());
+        return currentUnit() == null ? new CacheValue(slot, value, readAt) : parts.updates.hold(slot, value, readAt);
+    }
+
+    /** Also evicts at once if a later eviction or a read of the transaction might not find the same entry. */
+    final Slot evictedSlot(Object key) {
+        Slot slot = slot(key);
+        if (slot.customization() != Customization.NONE || slot.region().isShared() && !slot.isPortable()) {
+            parts.target.evict(key);
+        }
+        return slot;
     }
 
     @Override
     public void evict(Object key) {
-        submit(new CacheChanges().evict(slot(key)));
+        submit(new CacheChanges().evict(evictedSlot(key)));
     }
 
     @Override
@@ -247,6 +307,9 @@ class CoordinatedCache implements Cache {
 
     @Override
     public void clear() {
+        if (parts.storage.customization() != Customization.NONE) {
+            parts.target.clear();
+        }
         submit(new CacheChanges().clear(region(), ClearReason.REQUESTED));
     }
 

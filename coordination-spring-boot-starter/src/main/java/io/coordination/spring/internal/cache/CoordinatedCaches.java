@@ -6,10 +6,12 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.internal.cache.CacheRegions.Declaration;
 import io.coordination.spring.internal.context.LimitedNames;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,10 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.NoOpCache;
+import org.springframework.core.InfrastructureProxy;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -35,26 +39,30 @@ public final class CoordinatedCaches implements AutoCloseable {
     public static final String PROPERTY = "coordination.caches.names";
     public static final String ALL = "*";
 
-    static final boolean HAS_CONTEXT_SUPPORT =
+    private static final boolean HAS_CONTEXT_SUPPORT =
             isPresent("org.springframework.cache.transaction.TransactionAwareCacheDecorator");
     private static final boolean HAS_TRANSACTIONS = isPresent("org.springframework.transaction.TransactionExecution");
     private static final boolean HAS_REACTOR = isPresent("reactor.core.publisher.Mono");
 
     final CacheUpdates updates;
+    final CacheRegions regions;
     final CacheTransactions transactions;
     final @Nullable CachedPublishers publishers;
 
     private final Set<String> names;
+    private final Map<String, Declaration> declarations = new HashMap<>();
     private final Scheduler scheduler;
     private final CacheCoordinator coordinator;
-    private final CacheRegions regions;
+
     private final SynchronizedLoads loads;
     private final RecentMisses misses = new RecentMisses();
     private final LimitedNames countedNames = new LimitedNames("cache");
     private final Map<String, CacheCounts> counts = new ConcurrentHashMap<>();
     private volatile BiConsumer<String, CacheCounts> countsListener = (name, created) -> {};
 
-    public CoordinatedCaches(Collection<String> names) {
+    public CoordinatedCaches(Collection<String> names, Collection<String> local, Collection<String> shared) {
+        local.forEach(name -> declarations.put(name, Declaration.LOCAL));
+        shared.forEach(name -> declarations.put(name, Declaration.SHARED));
         this.names = names.contains(ALL) ? Set.of(ALL) : Set.copyOf(names);
         TimeSource time = new SystemTimeSource();
         scheduler = new SystemScheduler(time);
@@ -63,7 +71,7 @@ public final class CoordinatedCaches implements AutoCloseable {
                 time,
                 scheduler,
                 Workers.onDemand("coordination-cache"));
-        updates = new CacheUpdates(coordinator);
+        updates = new CacheUpdates(coordinator, time::nanos);
         regions = new CacheRegions(coordinator, this::countsOf);
 
         ReactiveTransactions reactive = HAS_TRANSACTIONS && HAS_REACTOR ? new ReactiveTransactions(updates) : null;
@@ -99,32 +107,51 @@ public final class CoordinatedCaches implements AutoCloseable {
     }
 
     /**
-     * Returns null if the cache is not selected.
+     * Returns the cache itself if it is not selected.
      *
      * @param requestedName the name for which a manager has returned the cache, whose own name may include a tenant
      */
-    @Nullable
-    CoordinatedCache decorate(String requestedName, Cache cache) {
+    Cache decorate(String requestedName, Cache cache) {
         Cache target = unwrap(cache);
-        if (target instanceof CoordinatedCache decorated) {
-            return decorated;
+        if (target instanceof CoordinatedCache) {
+            return target;
+        } else if (!isSelected(requestedName) && !isSelected(target.getName()) || target instanceof NoOpCache) {
+            return cache;
         }
-        return !isSelected(requestedName) && !isSelected(target.getName()) || target instanceof NoOpCache
-                ? null
-                : new CoordinatedCache(new CoordinatedCache.Parts(
-                        target, regions.storageOf(target), updates, transactions, loads, misses));
+        Declaration declaration = Stream.of(
+                        requestedName, target.getName(), CacheRegions.isOfUnknownKind(target) ? ALL : "")
+                .map(declarations::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(Declaration.NONE);
+        CacheStorage storage = regions.storageOf(target, declaration);
+        return storage == null
+                ? new UnsupportedCache(cache)
+                : new CoordinatedCache(
+                        new CoordinatedCache.Parts(target, storage, updates, transactions, loads, misses));
     }
 
-    boolean isUndecorated(Cache cache) {
-        return isSelected(cache.getName()) && !(unwrap(cache) instanceof CoordinatedCache);
+    /** Returns what the application gets instead of the cache. */
+    Cache expose(String requestedName, Cache cache) {
+        Cache decorated = decorate(requestedName, cache);
+        return HAS_CONTEXT_SUPPORT && decorated instanceof CoordinatedCache own
+                ? TransactionAwareCache.wrap(own)
+                : decorated;
     }
 
-    private boolean isSelected(String name) {
+    boolean isDecorated(Cache cache) {
+        return unwrap(cache) instanceof CoordinatedCache;
+    }
+
+    boolean isSelected(String name) {
         return names.contains(ALL) || names.contains(name);
     }
 
     private static Cache unwrap(Cache cache) {
-        return HAS_CONTEXT_SUPPORT ? TransactionAwareCache.unwrap(cache) : cache;
+        Cache inner = HAS_CONTEXT_SUPPORT ? TransactionAwareCache.unwrap(cache) : cache;
+        return !(inner instanceof CoordinatedCache) && inner instanceof InfrastructureProxy proxy
+                ? unwrap((Cache) proxy.getWrappedObject())
+                : inner;
     }
 
     Set<String> names() {

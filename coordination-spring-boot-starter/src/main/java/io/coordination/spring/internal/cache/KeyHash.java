@@ -1,10 +1,8 @@
 package io.coordination.spring.internal.cache;
 
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Currency;
 import java.util.Date;
 import java.util.List;
@@ -15,11 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.core.KotlinDetector;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.util.ClassUtils;
+import org.springframework.data.domain.Pageable;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -31,16 +28,9 @@ final class KeyHash {
 
     private static final int VALUE_BITS = 40;
     private static final int MAX_DEPTH = 16;
-
-    private static final ClassValue<List<Field>> IDENTIFYING_FIELDS = new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> type) {
-            List<Field> fields = new ArrayList<>();
-            ReflectionUtils.doWithFields(type, fields::add, field -> !Modifier.isStatic(field.getModifiers()));
-            List<Field> identifying = selectIdentifying(type, fields);
-            return identifying.stream().allMatch(Field::trySetAccessible) ? identifying : List.of();
-        }
-    };
+    private static final Pattern PAGING =
+            Pattern.compile("org\\.springframework\\.data\\.domain\\.(PageRequest|Unpaged|Sort)");
+    private static final String INFERRED = "?";
 
     private final Set<String> structure = new TreeSet<>();
     private final long values;
@@ -59,6 +49,11 @@ final class KeyHash {
     @Nullable
     Class<?> unsupportedType() {
         return unsupportedType;
+    }
+
+    /** See {@link KeyFields#isInferred}. */
+    boolean isInferred() {
+        return structure.contains(INFERRED);
     }
 
     static long structureOf(long hash) {
@@ -86,8 +81,17 @@ final class KeyHash {
         String text = textOf(value);
         if (text != null) {
             return of(text);
-        } else if (depth == MAX_DEPTH || unsupportedType != null) {
+        } else if (depth == MAX_DEPTH
+                || unsupportedType != null
+                || isInferred() && value.getClass().getName().startsWith("org.hibernate.")) {
             return unsupported(value);
+        } else if (PAGING.matcher(value.getClass().getName()).matches()) {
+            structure.add("page");
+            return of(
+                    value instanceof Pageable page
+                            ? (page.isPaged() ? page.getPageNumber() + " " + page.getPageSize() : "") + " "
+                                    + page.getSort()
+                            : value.toString());
         } else if (value instanceof Optional<?> optional) {
             return hash(optional.orElse(null), depth + 1);
         } else if (value instanceof List<?> list) {
@@ -116,27 +120,22 @@ final class KeyHash {
     }
 
     private long hashFields(Object value, int depth) {
-        List<Field> fields = IDENTIFYING_FIELDS.get(value.getClass());
-        if (fields.isEmpty() || KotlinDetector.isKotlinType(value.getClass()) && !hasGeneratedHashCode(value, fields)) {
+        KeyFields equality = KeyFields.OF_CLASS.get(value.getClass());
+        List<Field> fields = equality.fields;
+        if (fields.isEmpty()) {
             return unsupported(value);
         } else if (value.getClass() == SimpleKey.class) {
             return hash(ReflectionUtils.getField(fields.get(0), value), depth);
+        }
+        if (equality.isInferred) {
+            structure.add(INFERRED);
         }
         long hash = 0;
         for (Field field : fields) {
             structure.add(field.getName());
             hash += mix(of(field.getName()) + hash(ReflectionUtils.getField(field, value), depth + 1));
         }
-        return hash;
-    }
-
-    /** A data class may override {@code equals} and {@code hashCode}, which reflection does not show. */
-    private static boolean hasGeneratedHashCode(Object value, List<Field> fields) {
-        int generated = 0;
-        for (Field field : fields) {
-            generated = 31 * generated + Objects.hashCode(ReflectionUtils.getField(field, value));
-        }
-        return value.hashCode() == generated;
+        return unsupportedType == null && equality.identify(value) ? hash : unsupported(value);
     }
 
     private long unsupported(Object value) {
@@ -171,29 +170,5 @@ final class KeyHash {
                     : Long.toString(date.getTime());
         }
         return value.getClass().getPackageName().equals("java.time") ? value.toString() : null;
-    }
-
-    /**
-     * Returns the fields that {@code equals} compares, or none if they are unknown. A field too many would give equal
-     * keys different hashes.
-     */
-    private static List<Field> selectIdentifying(Class<?> type, List<Field> fields) {
-        if (type == SimpleKey.class) {
-            return fields.stream().filter(field -> field.getType().isArray()).toList();
-        } else if (type.isRecord()) {
-            // The compiler makes its own equals final
-            return Modifier.isFinal(
-                            ClassUtils.getMethod(type, "equals", Object.class).getModifiers())
-                    ? fields
-                    : List.of();
-        } else if (MergedAnnotations.from(type).isPresent("jakarta.persistence.Embeddable")) {
-            return fields.stream()
-                    .filter(field -> !Modifier.isTransient(field.getModifiers())
-                            && !MergedAnnotations.from(field).isPresent("jakarta.persistence.Transient"))
-                    .toList();
-        }
-        boolean isDataClassWithoutOtherFields =
-                KotlinDetector.isKotlinType(type) && ClassUtils.hasMethod(type, "component" + fields.size());
-        return isDataClassWithoutOtherFields ? fields : List.of();
     }
 }

@@ -1,17 +1,13 @@
 package io.coordination.spring.internal.cache;
 
 import io.coordination.cache.internal.CacheSlot;
-import io.coordination.runtime.SanitizingLogger;
-import io.coordination.runtime.internal.WarningLimit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import org.slf4j.Logger;
 
 /** Remembers the misses of each thread, because its {@code Cache.put} may carry a value that it has loaded since. */
 final class RecentMisses {
 
-    private static final Logger log = SanitizingLogger.named("io.coordination.cache");
     private static final int MAX_MISSES = 256;
     private static final int BUCKETS = 1 << 14;
 
@@ -25,7 +21,6 @@ final class RecentMisses {
         long lastOlder;
     }
 
-    private final WarningLimit warning = new WarningLimit();
     private final ThreadLocal<OfThread> misses = ThreadLocal.withInitial(OfThread::new);
 
     void add(CacheSlot slot, long time) {
@@ -50,14 +45,6 @@ final class RecentMisses {
             return own.lastOlder;
         }
         return Objects.requireNonNullElse(time, Long.MAX_VALUE);
-    }
-
-    void warnIfMissed(CacheSlot slot, String cache) {
-        if (misses.get().times.containsKey(idOf(slot)) && warning.once()) {
-            log.warn(
-                    "A put into the cache \"{}\" follows a miss. It may announce changed data, so it evicts the key on the other instances. If it only fills the cache, use @Cacheable, get(key, loader) or putIfAbsent, which evict nothing. This is logged once.",
-                    cache);
-        }
     }
 
     private static long idOf(CacheSlot slot) {

@@ -1,59 +1,96 @@
 package io.coordination.spring.internal.cache;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.coordination.cache.internal.CacheCounts;
 import io.coordination.cache.internal.CacheRegion;
 import io.coordination.cache.internal.CacheSlot;
-import io.coordination.runtime.Workers;
+import io.coordination.cache.internal.ClearReason;
 import io.coordination.spring.internal.cache.CacheStorage.Slot;
 import java.lang.reflect.Method;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueWrapper;
+import org.springframework.cache.support.NoOpCache;
 import org.springframework.data.redis.cache.RedisCache;
 import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheWriter;
+import org.springframework.data.redis.connection.RedisClusterConnection;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisNode;
+import org.springframework.data.redis.core.ScanOptions;
 import org.springframework.data.redis.serializer.RedisSerializationContext.SerializationPair;
 import org.springframework.data.redis.serializer.RedisSerializer;
+import org.springframework.data.util.Streamable;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * A {@link RedisCache}, with one region for each key prefix. The prefix may depend on the caller's tenant, so a slot
- * keeps the one with which it was created.
+ * keeps the one with which it was created. Keys in Redis are handled as text with one character for each byte.
  *
  * <p>In Spring Data Redis 4, {@code put}, {@code evict} and {@code clear} return before Redis has answered. This class
  * uses their synchronous counterparts.
  */
 final class RedisStorage implements CacheStorage {
 
-    static final String CLASS_NAME = "org.springframework.data.redis.cache.RedisCache";
-
-    private static final int KEYS_PER_HELPER = 8;
-    private static final int MAX_HELPERS = 32;
-    private static final Executor HELPERS = Workers.atMost(MAX_HELPERS, 10_000, "coordination-cache-removal");
-    private static final Method CREATE_KEY =
-            Objects.requireNonNull(ReflectionUtils.findMethod(RedisCache.class, "createCacheKey", Object.class));
-
-    static {
-        ReflectionUtils.makeAccessible(CREATE_KEY);
-    }
+    private static final int BATCH_SIZE = 1_000;
+    private static final Pattern PLAIN_FACTORY =
+            Pattern.compile("org\\.(springframework|redisson)\\..*\\.(Lettuce|Jedis|Redisson)ConnectionFactory");
+    private static final Method CREATE_KEY = overridable("createCacheKey", Object.class);
+    private static final Method SERIALIZE_KEY = overridable("serializeCacheKey", String.class);
 
     private final RedisCache target;
+    private final Customization customization;
     private final CacheCounts counts;
     private final Consumer<CacheRegion> usedRegions;
 
-    RedisStorage(Cache target, CacheCounts counts, Consumer<CacheRegion> usedRegions) {
+    /** Null if the writer or its factory may choose a server by the calling thread. */
+    private final @Nullable RedisConnectionFactory server;
+
+    RedisStorage(Cache target, Customization ofClass, CacheCounts counts, Consumer<CacheRegion> usedRegions) {
         this.target = (RedisCache) target;
         this.counts = counts;
         this.usedRegions = usedRegions;
-        RedisCacheChecks.requireFixedServer(this.target);
+        // No method of a writer returns its factory, or runs SCAN in Spring Data Redis 3
+        Object writer = target.getNativeCache();
+        Object factory = writer.getClass().getSimpleName().equals("DefaultRedisCacheWriter")
+                ? new DirectFieldAccessor(writer).getPropertyValue("connectionFactory")
+                : null;
+        this.server = factory != null
+                        && PLAIN_FACTORY.matcher(factory.getClass().getName()).matches()
+                ? (RedisConnectionFactory) factory
+                : null;
+        this.customization = server == null ? Customization.LOOKUPS : ofClass;
+    }
+
+    private static Method overridable(String name, Class<?> parameter) {
+        Method method = Objects.requireNonNull(ReflectionUtils.findMethod(RedisCache.class, name, parameter));
+        ReflectionUtils.makeAccessible(method);
+        return method;
+    }
+
+    private static String redisKeyOf(Cache cache, Object key) {
+        Object text = ReflectionUtils.invokeMethod(CREATE_KEY, cache, key);
+        return new String((byte[]) ReflectionUtils.invokeMethod(SERIALIZE_KEY, cache, text), ISO_8859_1);
+    }
+
+    @Override
+    public Customization customization() {
+        return customization;
     }
 
     @Override
@@ -61,49 +98,51 @@ final class RedisStorage implements CacheStorage {
         Region region = new Region(
                 target.getName(),
                 target.getNativeCache(),
-                target.getCacheConfiguration(),
-                RedisCacheChecks.serializedPrefix(target),
+                server,
+                redisKeyOf(target, "*"),
+                customization != Customization.NONE,
                 counts);
         usedRegions.accept(region);
         return region;
     }
 
+    /** An asynchronous method gets its key on a thread that may have another prefix, or none. */
     @Override
-    public Slot slot(Object key) {
-        return new RedisSlot(region(), key);
+    public Slot slot(CacheRegion region, Object key) {
+        Region own = (Region) region;
+        return new RedisSlot(
+                own, key, hasCallingThread(own) ? redisKeyOf(target, key) : own.prefix() + withoutPrefix(key));
     }
 
-    /** Also registers the region, so that an instance that only has hits clears it after a crash of another. */
+    private boolean hasCallingThread(Region region) {
+        try {
+            return redisKeyOf(target, "*").equals(region.pattern);
+        } catch (RuntimeException noTenant) {
+            return false;
+        }
+    }
+
+    private String withoutPrefix(Object key) {
+        RedisCacheConfiguration bare = target.getCacheConfiguration()
+                .disableKeyPrefix()
+                .serializeKeysWith(SerializationPair.fromSerializer(RedisSerializer.string()));
+        return redisKeyOf(new RedisCache(target.getName(), target.getNativeCache(), bare) {}, key);
+    }
+
+    /** Registers the region, so that an instance that only has hits clears it after a crash of another. */
     @Override
-    public void checkRead(Object key) {
-        RedisCacheChecks.requireSerializedAs(target, redisKeyOf(target, key), new RedisSlot(region(), key).redisKey);
+    public boolean loadsOnRead() {
+        region();
+        return false;
     }
 
-    @Override
-    public CacheStorage forCallingThread() {
-        Region region = region();
-        return new CacheStorage() {
-            @Override
-            public CacheRegion region() {
-                return region;
-            }
-
-            @Override
-            public Slot slot(Object key) {
-                return new RedisSlot(region, key);
-            }
-        };
-    }
-
-    private static String redisKeyOf(Cache cache, Object key) {
-        return String.valueOf(ReflectionUtils.invokeMethod(CREATE_KEY, cache, key));
-    }
-
+    /** @param pattern what the cache itself deletes in a clear */
     record Region(
             String name,
             RedisCacheWriter writer,
-            RedisCacheConfiguration configuration,
-            String prefix,
+            @Nullable RedisConnectionFactory server,
+            String pattern,
+            boolean isCustom,
             CacheCounts counts)
             implements CacheRegion {
 
@@ -113,63 +152,92 @@ final class RedisStorage implements CacheStorage {
         }
 
         @Override
+        public long scope() {
+            return KeyHash.of(pattern);
+        }
+
+        @Override
         public boolean isShared() {
             return true;
         }
 
+        /** Any other prefix, such as {@code user:}, may also begin the application's own keys. */
         @Override
-        public boolean recognizes(long keyHash) {
-            return true;
+        public boolean isClearable() {
+            return server != null
+                    && pattern.endsWith("::*")
+                    && pattern.contains(new String(name.getBytes(UTF_8), ISO_8859_1));
         }
 
-        @Override
-        public void evict(long keyHash) {}
+        String prefix() {
+            return pattern.substring(0, pattern.length() - 1);
+        }
 
-        /** Spring deletes one key in each round trip, so threads share the work. Each stops at its first failure. */
         @Override
         public void remove(Collection<CacheSlot> slots) {
-            Queue<CacheSlot> remaining = new ConcurrentLinkedQueue<>(slots);
-            Runnable removal = () -> {
-                for (CacheSlot slot = remaining.poll(); slot != null; slot = remaining.poll()) {
-                    slot.remove();
-                }
-            };
-            CompletableFuture<?>[] helpers =
-                    new CompletableFuture<?>[Math.min(slots.size() / KEYS_PER_HELPER, MAX_HELPERS)];
-            Arrays.setAll(helpers, index -> CompletableFuture.runAsync(removal, HELPERS));
-            removal.run();
-            CompletableFuture.allOf(helpers).join();
+            if (slots.size() > 1 && !isCustom) {
+                delete(connection -> slots.stream().map(slot -> ((RedisSlot) slot).redisKey.getBytes(ISO_8859_1)));
+            } else {
+                slots.forEach(CacheSlot::remove);
+            }
         }
 
         @Override
-        public void clear() {
-            // The prefix becomes part of a pattern
-            withPrefix(prefix.replaceAll("[*?\\[\\]\\\\]", "\\\\$0")).invalidate();
+        public void clear(ClearReason reason) {
+            String literal = pattern.replaceAll("(?s)[*?\\[\\]\\\\](?=.)", "\\\\$0");
+            Cache all = at(literal, RedisCacheConfiguration.defaultCacheConfig());
+            if (isCustom && !isClearable()) {
+                Customization.attempt(name, all::invalidate);
+            } else if (!isCustom && reason == ClearReason.REQUESTED) {
+                all.invalidate();
+            } else {
+                ScanOptions options = ScanOptions.scanOptions()
+                        .match(literal.getBytes(ISO_8859_1))
+                        .count(BATCH_SIZE)
+                        .build();
+                delete(connection -> connection instanceof RedisClusterConnection cluster
+                        ? Streamable.of(cluster.clusterGetNodes()).stream()
+                                .filter(RedisNode::isMaster)
+                                .flatMap(node -> cluster.scan(node, options).stream())
+                        : connection.keyCommands().scan(options).stream());
+            }
         }
 
-        private Cache withPrefix(String fixed) {
-            return new RedisCache(
-                    name,
-                    writer,
-                    configuration
-                            .computePrefixWith(cache -> fixed)
-                            .serializeKeysWith(SerializationPair.fromSerializer(RedisSerializer.string()))) {};
+        private void delete(Function<RedisConnection, Stream<byte[]>> finder) {
+            try (RedisConnection connection = Objects.requireNonNull(server).getConnection();
+                    Stream<byte[]> found = finder.apply(connection)) {
+                List<byte[]> batch = new ArrayList<>();
+                for (Iterator<byte[]> keys = found.iterator(); keys.hasNext(); ) {
+                    batch.add(keys.next());
+                    if (batch.size() == BATCH_SIZE || !keys.hasNext()) {
+                        connection.keyCommands().del(batch.toArray(byte[][]::new));
+                        batch.clear();
+                    }
+                }
+            }
+        }
+
+        /** Returns a cache that uses the given key in Redis for any key. */
+        Cache at(String redisKey, RedisCacheConfiguration configuration) {
+            return new RedisCache(name, writer, configuration.disableKeyPrefix()) {
+                @Override
+                protected byte[] serializeCacheKey(String ignored) {
+                    return redisKey.getBytes(ISO_8859_1);
+                }
+            };
         }
     }
 
-    private static final class RedisSlot implements Slot {
+    private final class RedisSlot implements Slot {
+
         private final Region region;
         private final Object key;
-        private final Cache cache;
         private final String redisKey;
-        private final long keyHash;
 
-        RedisSlot(Region region, Object key) {
+        RedisSlot(Region region, Object key, String redisKey) {
             this.region = region;
             this.key = key;
-            this.cache = region.withPrefix(region.prefix);
-            this.redisKey = redisKeyOf(cache, key);
-            this.keyHash = KeyHash.of(redisKey);
+            this.redisKey = redisKey;
         }
 
         @Override
@@ -179,34 +247,75 @@ final class RedisStorage implements CacheStorage {
 
         @Override
         public long keyHash() {
-            return keyHash;
+            return KeyHash.of(new String(redisKey.getBytes(ISO_8859_1), UTF_8));
         }
 
         @Override
-        public boolean isPortable() {
-            return true;
+        public Customization customization() {
+            return customization;
         }
 
-        /** The application may have modified the key since. */
-        private boolean hasSameKey() {
-            return redisKeyOf(cache, key).equals(redisKey);
+        /** Returns a cache in which the key finds this entry. On a thread of another tenant, a custom class does not. */
+        private Cache cache() {
+            if (!region.isCustom) {
+                return region.at(redisKey, target.getCacheConfiguration());
+            }
+            return hasCallingThread(region) && redisKeyOf(target, key).equals(redisKey)
+                    ? target
+                    : new NoOpCache(region.name);
         }
 
         @Override
         public @Nullable ValueWrapper readAgain() {
-            return hasSameKey() ? cache.get(key) : null;
+            return cache().get(key);
         }
 
         @Override
-        public void put(@Nullable Object value) {
-            if (hasSameKey()) {
-                cache.putIfAbsent(key, value);
+        public Duration timeToLive(@Nullable Object value) {
+            Duration configured =
+                    target.getCacheConfiguration().getTtlFunction().getTimeToLive(key, value);
+            return configured.compareTo(Duration.ZERO) > 0
+                    ? configured
+                    : region.isCustom ? UNKNOWN_TIME_TO_LIVE : FOREVER;
+        }
+
+        @Override
+        public ValueSnapshot snapshot(Object value) {
+            SerializationPair<Object> values = target.getCacheConfiguration().getValueSerializationPair();
+            ByteBuffer state = values.write(value);
+            return new ValueSnapshot(state, () -> values.read(state.duplicate()));
+        }
+
+        @Override
+        public void store(@Nullable Object value) {
+            if (!region.isCustom) {
+                cache().putIfAbsent(key, value);
+            } else {
+                cache().put(key, value);
+                awaitEarlierCommands();
             }
         }
 
         @Override
         public void remove() {
-            region.withPrefix("").evictIfPresent(redisKey);
+            if (region.isCustom) {
+                Customization.attempt(region.name, () -> {
+                    cache().evict(key);
+                    awaitEarlierCommands();
+                });
+            }
+            if (server != null) {
+                region.at(redisKey, target.getCacheConfiguration()).evictIfPresent("");
+            }
+        }
+
+        /** Asynchronous commands share one connection. */
+        private void awaitEarlierCommands() {
+            if (region.writer.supportsAsyncRetrieve()) {
+                region.writer
+                        .retrieve(region.name, redisKey.getBytes(ISO_8859_1))
+                        .join();
+            }
         }
 
         @Override

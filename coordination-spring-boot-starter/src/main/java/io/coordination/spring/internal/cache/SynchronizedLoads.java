@@ -122,10 +122,7 @@ final class SynchronizedLoads {
             Slot slot, long readAt, Supplier<CompletableFuture<@Nullable Object>> loader) {
         AsyncLoad own = new AsyncLoad(readAt, new CompletableFuture<>());
         AsyncLoad chosen = asyncLoads.merge(
-                slot,
-                own,
-                (running, added) ->
-                        updates.coordinator.isCurrent(new CacheValue(slot, null, running.readAt)) ? running : added);
+                slot, own, (running, added) -> updates.coordinator.isCurrent(slot, running.readAt) ? running : added);
         if (chosen.equals(own)) {
             Executor reader = slot.region().isShared() ? updates.workers : Runnable::run;
             var unused = lockUntil(own.result, slot, time.nanos() + MAX_WAIT.toNanos())
@@ -160,7 +157,8 @@ final class SynchronizedLoads {
             slot.region().counts().unlockedLoads.increment();
             return CompletableFuture.completedFuture(false);
         }
-        return manager.acquireAsync(Resource.of(LOCK_NAME, Long.toHexString(slot.keyHash())), OPTIONS)
+        return manager.acquireAsync(
+                        Resource.of(LOCK_NAME, Long.toHexString(slot.region().id() + slot.keyHash())), OPTIONS)
                 .thenApply(lease -> {
                     var unused = end.whenComplete((result, failure) -> lease.close());
                     return true;

@@ -126,8 +126,36 @@ class CacheFailureTests {
         eventually(
                 () -> survivor.counts("redis").clears(ClearReason.INSTANCE_LOST).sum() > 0);
         assertThat(survivor.cached("map", 7)).isNull();
-        assertThat(survivor.cached("redis", 7)).isNull();
+        eventually(() -> survivor.cached("redis", 7) == null);
         eventually(() -> silent.cached("map", 7) == null);
+    }
+
+    @Test
+    void clearAfterACrashUsesNoKeysCommandAndSparesAnAmbiguousPrefix() {
+        List<CachingInstance> both = Stream.generate(() -> new CachingInstance(applications.start(
+                        "REDIS", List.of(PlainCacheComparisonTests.Application.class), "coordination.caches.names=*")))
+                .limit(2)
+                .toList();
+        StringRedisTemplate redis = new StringRedisTemplate(RealRedis.connections());
+        Supplier<String> keysCommands = () -> redis.execute(
+                connection -> connection.serverCommands().info("commandstats").getProperty("cmdstat_keys"), true);
+        String before = keysCommands.get();
+        String name = applications.name;
+        Stream.of("colon-", "redis-", "redisson-")
+                .forEach(provider -> both.get(0).fill(provider + name, 7));
+        redis.opsForValue().set("colon-" + name + ":7:cart", "two books");
+
+        both.get(1).context().getBean(PeerChannel.class).suspend();
+
+        eventually(() -> Stream.of("redis-", "redisson-")
+                .allMatch(provider -> both.get(0).cached(provider + name, 7) == null));
+        assertThat(both.get(0)
+                        .counts("colon-" + name)
+                        .clears(ClearReason.INSTANCE_LOST)
+                        .sum())
+                .isZero();
+        assertThat(redis.opsForValue().get("colon-" + name + ":7:cart")).isEqualTo("two books");
+        assertThat(keysCommands.get()).isEqualTo(before);
     }
 
     @Test

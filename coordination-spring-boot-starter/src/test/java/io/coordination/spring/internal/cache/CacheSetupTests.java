@@ -2,7 +2,6 @@ package io.coordination.spring.internal.cache;
 
 import static io.coordination.spring.internal.cache.CachingInstance.onOtherThread;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -178,7 +177,7 @@ class CacheSetupTests {
     }
 
     @Test
-    void keySerializerMayAddTheTenantButNotReplaceTheKey() {
+    void keySerializerMayAddTheTenantOrReplaceTheKey() {
         Cache prices = start(TenantInKeySerializer.class).getCache("prices");
 
         as(
@@ -195,9 +194,10 @@ class CacheSetupTests {
                 }))
                 .isNull();
         assertThat(as("south", () -> prices.get("Zoë", String.class))).isEqualTo("south");
-        assertThatIllegalStateException()
-                .isThrownBy(() -> prices.get("a key that is too long"))
-                .withMessageContaining("must have a key serializer");
+        prices.put("a key that is too long", "old");
+        assertThat(prices.get("a key that is too long", String.class)).isEqualTo("old");
+        prices.evict("a key that is too long");
+        assertThat(prices.get("a key that is too long")).isNull();
     }
 
     static final class RedisDatabaseOfEachTenant implements CacheManager, AutoCloseable {
@@ -266,8 +266,8 @@ class CacheSetupTests {
     @Configuration(proxyBeanMethods = false)
     static class UnsupportedCaches {
         @Bean
-        Cache prices() {
-            return new ConcurrentMapCache("prices");
+        ConcurrentMapCache prices() {
+            return new ConcurrentMapCache("prices") {};
         }
 
         @Bean
@@ -327,25 +327,55 @@ class CacheSetupTests {
     }
 
     @Test
-    void unsupportedCachesFailTheStartTogether() {
+    void unsupportedCachesFailTheStartTogether(CapturedOutput output) {
         assertThatThrownBy(() -> applications.start(
                         "NONE",
                         List.of(UnsupportedCaches.class),
                         "coordination.store=local",
                         "coordination.caches.names=*"))
                 .hasMessageContainingAll(
-                        "\"loading\" must not have a CacheLoader",
-                        "\"writing\" must not have a CacheLoader",
-                        "\"custom\" must be Spring's own",
-                        "\"local subclass\" must be Spring's own",
-                        "\"shared subclass\" must be Spring's own",
-                        "\"unnamed\" must have a key prefix",
-                        "\"suffixed\" must have a key serializer",
-                        "\"routed\" must use a plain connection factory",
-                        "\"wrapped\" must use Spring's own RedisCacheWriter",
-                        "\"bare\" must have a key prefix",
+                        "\"writing\" must not have a CacheWriter",
+                        "\"custom\" is a",
                         "importer must not inject the cache prices")
-                .hasMessageNotContainingAny("needs tenant", "accepted");
+                .hasMessageNotContainingAny("needs tenant", "accepted", "loading", "subclass");
+        assertThat(List.of("bare", "unnamed", "suffixed", "routed", "wrapped"))
+                .allSatisfy(name -> assertThat(output).contains(name + "\" is not cleared after the crash"));
+    }
+
+    @EnableCaching
+    static class UnknownProvider extends ConcurrentMapCacheManager {
+        @Override
+        protected Cache createConcurrentMapCache(String name) {
+            return (Cache) new ProxyFactory(super.createConcurrentMapCache(name)).getProxy();
+        }
+    }
+
+    @Test
+    void unknownProviderIsReportedForAnnotatedAndConfiguredNames() {
+        assertThatThrownBy(() -> applications.start(
+                        "NONE",
+                        List.of(UnknownProvider.class, Prices.class),
+                        "coordination.store=local",
+                        "coordination.caches.names=prices,rates"))
+                .hasMessageContainingAll("\"prices\" is a", "\"rates\" is a", "coordination.caches.local");
+    }
+
+    @Test
+    void laterCacheOfAnUnknownProviderMissesUnlessItIsDeclared(CapturedOutput output) {
+        CacheManager manager = applications
+                .start(
+                        "NONE",
+                        List.of(UnknownProvider.class),
+                        "coordination.store=local",
+                        "coordination.caches.names=*",
+                        "coordination.caches.shared=declared")
+                .getBean(CacheManager.class);
+
+        List.of("later", "declared").forEach(name -> manager.getCache(name).put(7, "old"));
+
+        assertThat(manager.getCache("later").get(7, () -> "new")).isEqualTo("new");
+        assertThat(manager.getCache("declared").get(7, () -> "new")).isEqualTo("old");
+        assertThat(output).containsOnlyOnce("each read is a miss");
     }
 
     @ParameterizedTest

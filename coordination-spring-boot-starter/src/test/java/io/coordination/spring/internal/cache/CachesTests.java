@@ -15,7 +15,6 @@ import io.coordination.redis.RealRedis;
 import io.coordination.spring.internal.lifecycle.Applications;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -45,7 +44,6 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.StringRedisTemplate;
-import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -100,13 +98,7 @@ class CachesTests {
     static void start() {
         first = CachingInstance.start(applications, "POSTGRESQL", CachingInstance.CacheAdviceOutside.class);
         second = CachingInstance.start(applications, "POSTGRESQL", CachingInstance.CacheAdviceInside.class);
-        // After a pause of this JVM, evictions would be repeated in the background, and remove values that a test
-        // expects
-        Stream.of(first, second)
-                .forEach(instance -> ReflectionTestUtils.setField(
-                        instance.context().getBean(CoordinatedCaches.class).updates,
-                        "confirmationWait",
-                        Duration.ofMinutes(1)));
+        Stream.of(first, second).forEach(instance -> instance.ignorePauses(() -> 0));
         first.jdbc().execute("create table price (id int primary key, cents int)");
         first.jdbc().execute("insert into price select generate_series(0, 4), 0");
         eventually(() -> Stream.of(first, second)
@@ -571,14 +563,14 @@ class CachesTests {
     @Test
     void manyEvictionsFromRedisRemoveOnlyTheirKeys() {
         Cache cache = first.cache("redis");
-        IntStream.rangeClosed(0, 300).forEach(i -> first.catalog().get("redis", key + i, () -> "old"));
+        IntStream.rangeClosed(0, 1_500).forEach(i -> first.catalog().get("redis", key + i, () -> "old"));
 
         first.transaction()
-                .executeWithoutResult(status -> IntStream.range(0, 300).forEach(i -> cache.evict(key + i)));
+                .executeWithoutResult(status -> IntStream.range(0, 1_500).forEach(i -> cache.evict(key + i)));
         first.flushTo(second);
 
-        assertThat(IntStream.rangeClosed(0, 300).filter(i -> first.cached("redis", key + i) != null))
-                .containsExactly(300);
+        assertThat(IntStream.rangeClosed(0, 1_500).filter(i -> first.cached("redis", key + i) != null))
+                .containsExactly(1_500);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -45,6 +46,7 @@ import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -143,6 +145,13 @@ record CachingInstance(ConfigurableApplicationContext context) {
                 List.of(advice, Managers.class),
                 Stream.concat(Stream.of("coordination.caches.names=*"), Stream.of(properties))
                         .toArray(String[]::new)));
+    }
+
+    /** After a pause of this JVM, held values would expire, and repeated evictions would remove expected values. */
+    void ignorePauses(LongSupplier clock) {
+        CacheUpdates updates = context.getBean(CoordinatedCaches.class).updates;
+        ReflectionTestUtils.setField(updates, "confirmationWait", Duration.ofMinutes(1));
+        ReflectionTestUtils.setField(updates, "clock", clock);
     }
 
     Catalog catalog() {

@@ -11,6 +11,7 @@ import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -20,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Pageable;
 
 class KeyHashTests {
 
@@ -44,8 +47,48 @@ class KeyHashTests {
         transient Object memo = new Object();
     }
 
+    static final class Sku {
+        private final String shop;
+        private final int number;
+
+        Sku(String shop, int number) {
+            this.shop = shop;
+            this.number = number;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Sku sku && shop.equals(sku.shop) && number == sku.number;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(number, shop);
+        }
+    }
+
+    /** Has the hash code that Lombok generates. */
+    record Filter(String text, Long owner, boolean isOpen) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Filter filter
+                    && Objects.equals(text, filter.text)
+                    && owner.equals(filter.owner)
+                    && isOpen == filter.isOpen;
+        }
+
+        @Override
+        public int hashCode() {
+            return ((59 + (isOpen ? 79 : 97)) * 59 + owner.hashCode()) * 59 + (text == null ? 43 : text.hashCode());
+        }
+    }
+
     static Stream<Arguments> sameKeys() {
         return Stream.of(
+                Arguments.of(new Sku("north", 7), new Sku("north", 7)),
+                Arguments.of(new Filter(null, 7L, true), new Filter(null, 7L, true)),
+                Arguments.of(PageRequest.of(0, 20), Pageable.ofSize(20)),
+                Arguments.of(Pageable.unpaged(), Pageable.unpaged()),
                 Arguments.of(7, 7L),
                 Arguments.of(new BigDecimal("1.50"), new BigDecimal("1.5")),
                 Arguments.of(new Seat("A", 1), new SeatId()),

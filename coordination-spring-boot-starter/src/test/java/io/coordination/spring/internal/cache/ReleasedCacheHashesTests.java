@@ -3,7 +3,6 @@ package io.coordination.spring.internal.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
-import io.coordination.cache.internal.CacheCounts;
 import io.coordination.cache.internal.CacheLinks;
 import io.coordination.cache.internal.CacheSlot;
 import io.coordination.spring.FakeChannel;
@@ -95,7 +94,7 @@ class ReleasedCacheHashesTests {
     @Timeout(60)
     void firstNoticeHasReleasedHashOfCacheNames() throws InterruptedException {
         FakeChannel channel = new FakeChannel();
-        try (CoordinatedCaches caches = new CoordinatedCaches(List.of("seats", "prices"))) {
+        try (CoordinatedCaches caches = new CoordinatedCaches(List.of("seats", "prices"), List.of(), List.of())) {
             caches.coordinator().connect(new CacheLinks(new ProcessId("box-a", 1), channel, Set.of(), () -> true));
             var unused = caches.coordinator().start();
 
@@ -104,10 +103,8 @@ class ReleasedCacheHashesTests {
     }
 
     private static String hashesOfCacheAndKey(Cache cache) {
-        try (CoordinatedCaches caches = new CoordinatedCaches(List.of(cache.getName()))) {
-            CacheSlot slot = new CacheRegions(caches.coordinator(), name -> new CacheCounts())
-                    .storageOf(cache)
-                    .slot("A-12");
+        try (CoordinatedCaches caches = new CoordinatedCaches(List.of(cache.getName()), List.of(), List.of())) {
+            CacheSlot slot = ((CoordinatedCache) caches.decorate(cache.getName(), cache)).slot("A-12");
             return hex(slot.region().id()) + " " + hex(slot.keyHash());
         }
     }

@@ -199,6 +199,13 @@ class FencedRoutesTests {
                 .containsOnlyOnce("The lock options is")
                 .containsOnlyOnce("The lock without-transaction is")
                 .doesNotContain("is configured as fenced");
+
+        Resource changed = Resource.named("changed");
+        locks.run(
+                changed,
+                locks.optionsFor(changed).withFenced(false),
+                lease -> assertThat(isFenced(shop, Runnable::run)).isFalse());
+        assertThat(output.getAll()).contains("The lock changed is configured as fenced");
     }
 
     @Test

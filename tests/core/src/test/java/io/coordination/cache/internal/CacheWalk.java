@@ -43,6 +43,10 @@ final class CacheWalk {
         FLOOD
     }
 
+    /** After these, a shared entry can be stale until it expires, because only repeated clears would remove it. */
+    private static final Set<Fault> ONLY_LOCAL =
+            EnumSet.of(Fault.INSTANCE_COMES_AND_GOES_IN_PAUSE, Fault.PARTITION_FROM_STORE, Fault.OTHER_SETTINGS);
+
     private static final int KEYS = 4;
     private static final Duration AFTER_COMMIT = Duration.ofMillis(100);
     private static final Duration AFTER_FAULT = Duration.ofSeconds(8);
@@ -67,21 +71,23 @@ final class CacheWalk {
     private int hits;
     private String violation;
 
-    private CacheWalk(long seed) {
+    private CacheWalk(long seed, Fault fault) {
         network = new SimulatedProcess.Network(seed);
         random = network.random;
         time = network.time;
-        usesRedis = random.nextInt(3) > 0;
+        usesRedis = random.nextInt(3) > 0 && !ONLY_LOCAL.contains(fault);
         usesOnlyRedis = random.nextBoolean();
         hasHotKey = random.nextBoolean();
-        IntStream.range(0, random.nextBoolean() ? 1 : 4).forEach(level -> redis.add(new HashMap<>()));
+        // An unreachable instance does not know which entries are blocked
+        boolean isUnreachable = fault == Fault.PARTITION || fault == Fault.UNDISCOVERED_INSTANCE;
+        IntStream.range(0, random.nextBoolean() || isUnreachable ? 1 : 4).forEach(level -> redis.add(new HashMap<>()));
     }
 
     /** Returns the number of cache hits. */
     static int run(long seed) {
         Fault fault = Fault.values()[(int) (seed % Fault.values().length)];
         try {
-            return new CacheWalk(seed).run(fault);
+            return new CacheWalk(seed, fault).run(fault);
         } catch (AssertionError failure) {
             throw new AssertionError(failure.getMessage() + "\nseed " + seed + ", " + fault, failure);
         }
@@ -119,6 +125,7 @@ final class CacheWalk {
 
                 burstAndCheck(AFTER_FAULT);
                 instances.get(0).requireUnblocked();
+                requireNoFurtherSharedClear();
             }
             case SHORT_PAUSE -> {
                 duringBurst(() -> victim.process.pause(Duration.ofSeconds(1)));
@@ -137,7 +144,7 @@ final class CacheWalk {
                 checkLongFault();
                 burst();
                 victim.process.isCutOff = false;
-                check(Duration.ofSeconds(2), Duration.ofMinutes(1));
+                check(Duration.ofSeconds(2), Duration.ofSeconds(20));
             }
             case PARTITION_FROM_STORE -> {
                 victim.process.isCutOff = true;
@@ -169,7 +176,7 @@ final class CacheWalk {
                 checkLongFault();
                 burst();
                 other.stop(true);
-                check(AFTER_FAULT, Duration.ofMinutes(1));
+                check(AFTER_FAULT);
             }
             case OTHER_KEYS -> {
                 victim.local.keyStructure = 1;
@@ -182,6 +189,15 @@ final class CacheWalk {
                 victim.flood();
                 check(AFTER_COMMIT);
             }
+        }
+    }
+
+    private void requireNoFurtherSharedClear() {
+        redis.get(0).put(1, rows[1]);
+        hasHotKey = false;
+        time.advance(Duration.ofSeconds(90));
+        if (!redis.get(0).containsKey(1)) {
+            throw new AssertionError("a cache is cleared without need");
         }
     }
 
@@ -224,7 +240,7 @@ final class CacheWalk {
     private void checkLongFault() {
         IntStream.range(0, 2).forEach(round -> {
             burst();
-            check(AFTER_FAULT, Duration.ofMinutes(1));
+            check(AFTER_FAULT, Duration.ofSeconds(20));
         });
     }
 
@@ -378,8 +394,7 @@ final class CacheWalk {
         void requireUnblocked() {
             for (SimulatedCache cache : caches()) {
                 if (!IntStream.range(0, KEYS)
-                        .allMatch(key ->
-                                coordinator.isCurrent(new CacheValue(cache.slot(key), null, coordinator.now())))) {
+                        .allMatch(key -> coordinator.isCurrent(cache.slot(key), coordinator.now()))) {
                     throw new AssertionError("an entry stays blocked");
                 }
             }

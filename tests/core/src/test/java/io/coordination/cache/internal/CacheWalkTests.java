@@ -44,14 +44,14 @@ class CacheWalkTests {
                 stale(
                         "a load survives a clear",
                         history,
-                        "&& cacheClearedAt[index(cacheClearedAt, cache)] <= value.readAt()",
+                        "&& cacheClearedAt[index(cacheClearedAt, cache)] <= readAt",
                         ""),
                 stale(
                         "a load survives a clear of all caches",
                         history,
-                        "&& cacheClearedAt[index(cacheClearedAt, Evictions.ALL)] <= value.readAt()",
+                        "&& cacheClearedAt[index(cacheClearedAt, Evictions.ALL)] <= readAt",
                         ""),
-                stale("a load is stored during an eviction", history, "running.contains(cache, key)", "$0 && false"),
+                stale("a load is stored during an eviction", history, "running.contains(slot)", "$0 && false"),
                 stale("an overtaken write stays", history, "!write.isRevoked && writes", "writes"),
                 stale("an overtaken write is readable", history, "overtaken.add(write);", ""));
     }
@@ -61,9 +61,9 @@ class CacheWalkTests {
         return Stream.of(
                 stale(
                         "the age of the snapshot is ignored",
-                        CacheChanges.class,
-                        "Math.min(readAt, value.readAt())",
-                        "value.readAt() + 0 * readAt"),
+                        CacheValue.class,
+                        "Math.min(time, readAt)",
+                        "readAt + 0 * time"),
                 stale(
                         "a transaction caches a key that it has evicted",
                         CacheChanges.class,
@@ -120,7 +120,7 @@ class CacheWalkTests {
                 stale(
                         "a key is sent although it is not portable",
                         CacheChanges.class,
-                        "hasUsableHash.test(slot)",
+                        "slot.isPortable()",
                         "$0 || true"),
                 stale(
                         "keys beyond the limit are dropped",
@@ -162,8 +162,8 @@ class CacheWalkTests {
                 stale(
                         "a clear after a crash is not announced",
                         IncomingEvictions.class,
-                        "background.add(clearsOf(Removals.ALL, reason));",
-                        "removals.removeOrRetry(clearsOf(Removals.ALL, reason), Removals.ALL);"),
+                        "removals.announcer.accept(all);",
+                        "removals.removeOrRetry(all, Removals.ALL);"),
                 stale(
                         "an unconfirmed eviction is not repeated",
                         update,
@@ -178,8 +178,13 @@ class CacheWalkTests {
                 stale(
                         "a shared cache is not cleared after a crash",
                         IncomingEvictions.class,
-                        "requestSharedClear(doubt);",
-                        ""));
+                        "clearSharedAfterCrash(evictions);",
+                        ""),
+                stale(
+                        "an eviction is not repeated for an unreachable instance",
+                        CacheCoordinator.class,
+                        "exchange.mayOverlookInstance()",
+                        "false"));
     }
 
     private static Mutation stale(String rule, Class<?> type, String code, String replacement) {

@@ -48,14 +48,22 @@ final class SimulatedCache implements CacheRegion {
     }
 
     @Override
-    public void evict(long keyHash) {
-        if (!isShared && recognizes(keyHash) && slot((int) keyHash).isPortable()) {
+    public void evict(long keyHash, long valueHash) {
+        if (!isShared
+                && recognizes(keyHash)
+                && slot((int) keyHash).isPortable()
+                && valueHash != entries.getOrDefault((int) keyHash, -2) + 1) {
             slot((int) keyHash).remove();
         }
     }
 
     @Override
-    public void clear() {
+    public boolean isClearable() {
+        return true;
+    }
+
+    @Override
+    public void clear(ClearReason reason) {
         delay.run();
         entries.clear();
     }
@@ -70,6 +78,11 @@ final class SimulatedCache implements CacheRegion {
         @Override
         public boolean isPortable() {
             return region.isShared || key != 0;
+        }
+
+        @Override
+        public long hashOf(Object value) {
+            return (int) value + 1L;
         }
 
         @Override

@@ -1,0 +1,74 @@
+package io.coordination.spring.internal.cache;
+
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache.ValueWrapper;
+import org.springframework.cache.support.SimpleValueWrapper;
+
+/** A value that waits for a commit. Meanwhile it is copied and expires as in its cache, and gives way if memory runs low. */
+final class HeldValue {
+
+    /** The time to live begins anew in the cache. So a value waits for a tenth of it at most, and no longer than this. */
+    private static final long MAX_WAIT = Duration.ofSeconds(1).toNanos();
+
+    private record Content(@Nullable Object value, @Nullable ValueSnapshot snapshot) {}
+
+    private final Function<Object, ValueSnapshot> snapshots;
+    private final LongSupplier clock;
+    private final long heldAt;
+    private final long timeToLive;
+    private final SoftReference<Content> content;
+
+    HeldValue(
+            @Nullable Object value,
+            Function<Object, ValueSnapshot> snapshots,
+            Duration timeToLive,
+            LongSupplier clock) {
+        this.snapshots = snapshots;
+        this.clock = clock;
+        this.heldAt = clock.getAsLong();
+        this.timeToLive = TimeUnit.NANOSECONDS.convert(timeToLive);
+        this.content = new SoftReference<>(new Content(value, value == null ? null : snapshots.apply(value)));
+    }
+
+    /** Returns what the transaction itself reads, or null for a miss. */
+    static @Nullable ValueWrapper toRead(@Nullable Object value) {
+        return value instanceof HeldValue held
+                ? held.open(
+                        held.timeToLive,
+                        (original, snapshot) -> snapshot.copies().get())
+                : new SimpleValueWrapper(value);
+    }
+
+    /** Returns what the cache may store, or null if the value has changed or has waited too long. */
+    static @Nullable ValueWrapper toStore(@Nullable Object value) {
+        if (!(value instanceof HeldValue held)) {
+            return new SimpleValueWrapper(value);
+        }
+        long maxAge = held.timeToLive == Long.MAX_VALUE ? Long.MAX_VALUE : Math.min(MAX_WAIT, held.timeToLive / 10);
+        return held.open(
+                maxAge,
+                (original, snapshot) ->
+                        held.snapshots.apply(original).state().equals(snapshot.state()) ? original : null);
+    }
+
+    private @Nullable ValueWrapper open(long maxAge, BiFunction<Object, ValueSnapshot, @Nullable Object> choice) {
+        Content kept = content.get();
+        if (kept == null || clock.getAsLong() - heldAt >= maxAge) {
+            return null;
+        } else if (kept.value == null || kept.snapshot == null) {
+            return new SimpleValueWrapper(null);
+        }
+        try {
+            Object chosen = choice.apply(kept.value, kept.snapshot);
+            return chosen == null ? null : new SimpleValueWrapper(chosen);
+        } catch (RuntimeException cannotBeCopied) {
+            return null;
+        }
+    }
+}
