@@ -17,6 +17,9 @@ final class CacheManagerAdvice implements MethodInterceptor {
     /** @param exposed what the application gets from the proxy */
     private record Decoration(Cache original, Cache exposed) {}
 
+    /** A manager that is a singleton bean. */
+    record Manager(CacheManager proxy, CacheManagerAdvice advice) {}
+
     private final CacheManager target;
     private final CoordinatedCaches caches;
     private final Map<String, Decoration> recent = new ConcurrentHashMap<>();
@@ -27,7 +30,8 @@ final class CacheManagerAdvice implements MethodInterceptor {
     }
 
     /** Asks the manager each time, because it may replace a cache, or choose one by the caller's tenant. */
-    private @Nullable Cache decorate(String name) {
+    @Nullable
+    Cache decorate(String name) {
         Cache original = target.getCache(name);
         if (original == null) {
             return null;

@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.cache;
 
+import io.coordination.spring.internal.cache.CacheManagerAdvice.Manager;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class CachePostProcessor
 
     private final CoordinatedCaches caches;
     private final ConfigurableListableBeanFactory beans;
-    private final List<CacheManager> managers = new CopyOnWriteArrayList<>();
+    private final List<Manager> managers = new CopyOnWriteArrayList<>();
     private final Set<String> selectedCacheBeans = new CopyOnWriteArraySet<>();
     private final Set<String> problems = new CopyOnWriteArraySet<>();
 
@@ -68,15 +69,16 @@ public final class CachePostProcessor
         if (bean instanceof CacheManager manager) {
             ProxyFactory factory = proxyFactoryFor(bean.getClass());
             factory.setTarget(bean);
-            factory.addAdvice(new CacheManagerAdvice(manager, caches));
+            CacheManagerAdvice advice = new CacheManagerAdvice(manager, caches);
+            factory.addAdvice(advice);
             CacheManager proxy = (CacheManager) factory.getProxy(beans.getBeanClassLoader());
             if (beans.containsBeanDefinition(name)
                     && beans.getBeanDefinition(name).isSingleton()) {
-                managers.add(proxy);
+                managers.add(new Manager(proxy, advice));
             }
             return proxy;
         } else if (bean.getClass() == CacheInterceptor.class) {
-            CacheInterceptor replacement = new CoordinatedCacheInterceptor((CacheInterceptor) bean, caches);
+            CacheInterceptor replacement = new CoordinatedCacheInterceptor((CacheInterceptor) bean, caches, managers);
             replacement.setBeanFactory(beans);
             return replacement;
         } else if (bean instanceof Cache cache && caches.isSelected(cache.getName()) && !caches.isDecorated(cache)) {
@@ -113,7 +115,8 @@ public final class CachePostProcessor
     @Override
     public void afterSingletonsInstantiated() {
         Set<String> known = new TreeSet<>();
-        for (CacheManager manager : managers) {
+        for (Manager bean : managers) {
+            CacheManager manager = bean.proxy();
             attempt(() -> {
                 known.addAll(manager.getCacheNames());
                 List.copyOf(manager.getCacheNames()).forEach(name -> check(() -> manager, name));

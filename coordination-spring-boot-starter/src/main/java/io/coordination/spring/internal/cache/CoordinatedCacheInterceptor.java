@@ -1,11 +1,13 @@
 package io.coordination.spring.internal.cache;
 
+import io.coordination.spring.internal.cache.CacheManagerAdvice.Manager;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -18,6 +20,7 @@ import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
 
 /**
  * Replaces Spring's interceptor, to give each call its own view of a cache. The cache alone cannot tell a load from a
@@ -36,12 +39,14 @@ final class CoordinatedCacheInterceptor extends CacheInterceptor {
     private record CachedMethod(Class<?> targetClass, Kind kind) {}
 
     private final CoordinatedCaches caches;
+    private final List<Manager> managers;
     private final Map<Method, CachedMethod> methods = new ConcurrentHashMap<>();
 
     /** Passes a call from {@link #execute} to {@link #getCaches}. */
     private final ThreadLocal<@Nullable CachedCall> resolving = new ThreadLocal<>();
 
-    CoordinatedCacheInterceptor(CacheInterceptor original, CoordinatedCaches caches) {
+    CoordinatedCacheInterceptor(CacheInterceptor original, CoordinatedCaches caches, List<Manager> managers) {
+        this.managers = managers;
         this.caches = caches;
         configure(original::getErrorHandler, original::getKeyGenerator, original::getCacheResolver, null);
         setCacheOperationSource(original.getCacheOperationSource());
@@ -99,12 +104,29 @@ final class CoordinatedCacheInterceptor extends CacheInterceptor {
     @Override
     protected Collection<? extends Cache> getCaches(
             CacheOperationInvocationContext<CacheOperation> context, CacheResolver resolver) {
+        Cache only = findWithoutProxy(context.getOperation().getCacheNames(), resolver);
+        if (only != null) {
+            return List.of(viewOf(only, context.getOperation()));
+        }
         Collection<? extends Cache> resolved = super.getCaches(context, resolver);
         List<Cache> views = new ArrayList<>(resolved.size());
         for (Cache cache : resolved) {
             views.add(viewOf(cache, context.getOperation()));
         }
         return views;
+    }
+
+    /** The proxy of a manager costs as much as all checks of a hit. */
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable Cache findWithoutProxy(Set<String> names, CacheResolver resolver) {
+        if (names.size() == 1 && resolver.getClass() == SimpleCacheResolver.class) {
+            for (Manager manager : managers) {
+                if (manager.proxy() == ((SimpleCacheResolver) resolver).getCacheManager()) {
+                    return manager.advice().decorate(names.iterator().next());
+                }
+            }
+        }
+        return null;
     }
 
     private Cache viewOf(Cache cache, CacheOperation operation) {
