@@ -148,8 +148,8 @@ public final class CacheChanges {
         evictions.forEach((region, slots) -> slots.forEach(slot -> {
             if (slot.isPortable()) {
                 CacheValue value = values.get(slot);
-                boolean isKnown = value != null && isCurrent.test(value);
-                hashes.evict(region.id(), slot.keyHash(), isKnown ? slot.hashOf(value.value()) : CacheSlot.NO_HASH);
+                long hash = value != null && isCurrent.test(value) ? slot.hashOf(value.value()) : CacheSlot.NO_HASH;
+                hashes.evict(region.id(), slot.keyHash(), hash);
             } else {
                 hashes.clear(region.id(), ClearReason.UNSUPPORTED_KEY);
             }
