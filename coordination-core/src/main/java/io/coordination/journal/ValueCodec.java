@@ -23,8 +23,19 @@ public interface ValueCodec {
     /** Throws an exception if values of the given type cannot be deserialized. */
     void requireReadable(Type type);
 
+    /** {@return the fields of a type that are not written, each with its remedy} */
+    default List<String> findUnwrittenFields(Type type) {
+        return List.of();
+    }
+
+    /** {@return the fields of a type that are not written or not read, each with its remedy} */
+    default List<String> findLostFields(Type type) {
+        return findUnwrittenFields(type);
+    }
+
+    /** {@return what is reported about a type at startup} */
     default TypeProblems findProblems(Type type) {
-        return TypeProblems.NONE;
+        return new TypeProblems(null, findLostFields(type));
     }
 
     /** {@return a value that is left out of the JSON, and so of the fingerprint, or null if there is none} */

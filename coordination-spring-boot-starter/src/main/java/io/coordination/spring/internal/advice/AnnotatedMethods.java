@@ -74,6 +74,9 @@ public final class AnnotatedMethods implements JobFinder {
     private final LockOnlyWarning lockOnlyWarning = new LockOnlyWarning();
     private volatile boolean jobFound;
 
+    /** Found during the validation, because a first call may come while the beans are destroyed. */
+    private volatile @Nullable ArgumentCheck argumentCheck;
+
     public AnnotatedMethods(
             ConfigurableBeanFactory beans,
             ConfiguredLocks configuredLocks,
@@ -153,8 +156,14 @@ public final class AnnotatedMethods implements JobFinder {
                 };
     }
 
+    void findArgumentCheck() {
+        if (argumentCheck == null) {
+            argumentCheck = beans.getBeanProvider(ArgumentCheck.class).getIfUnique();
+        }
+    }
+
     private MethodCall checkArguments(@Nullable LockedMethod lock, MethodCall call) {
-        ArgumentCheck check = beans.getBeanProvider(ArgumentCheck.class).getIfUnique();
+        ArgumentCheck check = argumentCheck;
         return lock == null || check == null || lock.returnType().isPublisher()
                 ? call
                 : check.around(lock.method(), call);

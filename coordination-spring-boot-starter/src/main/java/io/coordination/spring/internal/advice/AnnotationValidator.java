@@ -169,6 +169,7 @@ public final class AnnotationValidator {
                 }
                 InactiveAnnotations.warnIfNotScheduled(bean, method, location, beans);
                 annotatedMethods.validateFencing(annotated, method, type, methodProblems);
+                annotatedMethods.findArgumentCheck();
                 defaultNames.check(annotated, method, bean, location, methodProblems);
                 DurableMethod durable = annotated.operation() == null
                         ? null
