@@ -61,9 +61,9 @@ class CacheWalkTests {
         return Stream.of(
                 stale(
                         "the age of the snapshot is ignored",
-                        CacheValue.class,
-                        "Math.min(time, readAt)",
-                        "readAt + 0 * time"),
+                        unit,
+                        "value.readNoLaterThan(beganAt)",
+                        "value.readNoLaterThan(Math.max(beganAt, Long.MAX_VALUE))"),
                 stale(
                         "a transaction caches a key that it has evicted",
                         CacheChanges.class,
