@@ -34,6 +34,7 @@ public final class StarterHints implements RuntimeHintsRegistrar {
             "kotlinx.coroutines.reactor.MonoKt",
             "net.javacrumbs.shedlock.core.LockProvider",
             "net.javacrumbs.shedlock.spring.annotation.SchedulerLock",
+            "javax.cache.Cache",
             "org.hibernate.Session",
             "org.postgresql.PGConnection",
             "org.springframework.boot.jdbc.DataSourceBuilder",
