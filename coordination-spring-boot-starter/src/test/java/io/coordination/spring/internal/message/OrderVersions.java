@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.coordination.causal.MessageType;
 import java.beans.ConstructorProperties;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -48,6 +49,8 @@ final class OrderVersions {
 
     record Card(int number) implements Payment {}
 
+    /** Has a name, because an application that contains two versions would otherwise take them for different messages. */
+    @MessageType("Order")
     record Order(int cents, Status status, List<Line> lines, Payment payment) {}
 
     private static final Status PAID = Status.PAID;
@@ -133,6 +136,7 @@ final class OrderVersions {
 
     /** The style of Lombok's {@code @Data}. */
     interface Mutable {
+        @MessageType("Order")
         final class Order {
             private int cents;
 
@@ -148,6 +152,7 @@ final class OrderVersions {
 
     /** The style of Lombok's {@code @Value}. */
     interface Immutable {
+        @MessageType("Order")
         final class Order {
             private final int cents;
 
@@ -166,6 +171,7 @@ final class OrderVersions {
     interface Built {
         @com.fasterxml.jackson.databind.annotation.JsonDeserialize(builder = Builder.class)
         @tools.jackson.databind.annotation.JsonDeserialize(builder = Builder.class)
+        @MessageType("Order")
         final class Order {
             private final int amount;
 
