@@ -209,7 +209,11 @@ class TimersTests {
                 IntStream.range(0, 130).mapToObj(number -> "locked " + number).toList();
         shop.inTransaction(() -> locked.forEach(id -> set(id, Duration.ZERO)));
 
-        rollBack(() -> {
+        // Above READ COMMITTED, MySQL also locks the end of each page in which an insert has found a duplicate
+        int isolation = server == Server.MYSQL
+                ? TransactionDefinition.ISOLATION_READ_COMMITTED
+                : TransactionDefinition.ISOLATION_DEFAULT;
+        shop.transaction(isolation).executeWithoutResult(status -> {
             locked.forEach(id -> assertThat(timers.cancel(TOPIC, id)).isTrue());
             locked.forEach(
                     id -> assertThat(timers.cancel(TOPIC, "missing " + id)).isFalse());
@@ -218,6 +222,7 @@ class TimersTests {
             onOtherThread(() -> IntStream.range(0, 10).forEach(number -> set("other " + number, Duration.ZERO)));
             Shop.await(() -> FIRED.size() == 10);
             assertThat(FIRED).allMatch(id -> id.startsWith("other"));
+            status.setRollbackOnly();
         });
 
         // In any order, because a query that overlaps the rollback skips only the first rows
