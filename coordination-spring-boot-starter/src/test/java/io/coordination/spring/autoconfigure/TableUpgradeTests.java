@@ -64,6 +64,17 @@ class TableUpgradeTests {
 
     @ParameterizedTest
     @StoreSource
+    void newTableNeedsNoChange(String server, CapturedOutput output) {
+        DataSource database = withReleasedTable(server, "older_fence");
+
+        initialize(database, "new_fence", CHANGES);
+
+        assertThat(notes(database, "new_fence")).isEmpty();
+        assertThat(output).doesNotContain("alter table new_fence");
+    }
+
+    @ParameterizedTest
+    @StoreSource
     void changesAreMadeOnceAndKeepTheRows(String server, CapturedOutput output) {
         // The same name in another schema must not count as changed
         for (String table : List.of("Fences_" + "x".repeat(56), "billing.Fences_" + "x".repeat(56))) {

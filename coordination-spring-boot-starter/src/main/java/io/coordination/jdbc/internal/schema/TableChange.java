@@ -38,4 +38,15 @@ public record TableChange(String release, String table, String column, String de
     public String statement(String name) {
         return "alter table " + name + " add column " + column + " " + definition;
     }
+
+    /** Returns a script that creates the table with this column, so that no caller can find it without. */
+    String addTo(String script) {
+        int end = script.indexOf("\n)", script.indexOf(creation()));
+        return script.substring(0, end) + ",\n    " + column + " " + definition + script.substring(end);
+    }
+
+    /** Returns the beginning of the statement that creates the table. */
+    String creation() {
+        return "create table if not exists " + table + " (";
+    }
 }

@@ -212,25 +212,21 @@ public final class TableInitializer implements AutoCloseable {
         Feature feature = tables.feature();
         String script = read(feature.script);
         UnaryOperator<String> rename = text -> text.replace(feature.defaultName, tables.name());
-        ResourceDatabasePopulator populator = new ResourceDatabasePopulator(new ByteArrayResource(
-                rename.apply(script).getBytes(StandardCharsets.UTF_8), "class path resource [" + feature.script + "]"));
-        populator.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
-        // Preserve block comments, which Spring would strip, because MySQL and MariaDB read settings from them
-        populator.setBlockCommentStartDelimiter("/*-");
+
         List<TableChange> ownChanges = changes.stream()
-                .filter(change -> script.contains("create table if not exists " + change.table() + " ("))
+                .filter(change -> script.contains(change.creation()))
                 .toList();
         TableUpgrade upgrade = new TableUpgrade(ownChanges, rename);
-        boolean mayBeInUse = !ownChanges.isEmpty() && tables.exists(database);
+
         for (int attempt = 1; ; attempt++) {
             try {
                 database.run(jdbc -> {
-                    populator.populate(jdbc.connection());
-                    if (mayBeInUse) {
-                        upgrade.run(jdbc.connection());
-                    } else {
-                        upgrade.runOnNewTables(jdbc.connection());
+                    String complete = script;
+                    for (TableChange change : jdbc.catalog().isPresent() ? ownChanges : List.<TableChange>of()) {
+                        complete = change.addTo(complete);
                     }
+                    toPopulator(rename.apply(complete), feature.script).populate(jdbc.connection());
+                    upgrade.run(jdbc.connection());
                 });
                 return;
             } catch (DataAccessException failure) {
@@ -239,6 +235,15 @@ public final class TableInitializer implements AutoCloseable {
                 }
             }
         }
+    }
+
+    private static ResourceDatabasePopulator toPopulator(String script, String path) {
+        ResourceDatabasePopulator populator = new ResourceDatabasePopulator(
+                new ByteArrayResource(script.getBytes(StandardCharsets.UTF_8), "class path resource [" + path + "]"));
+        populator.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
+        // Preserve block comments, which Spring would strip, because MySQL and MariaDB read settings from them
+        populator.setBlockCommentStartDelimiter("/*-");
+        return populator;
     }
 
     private RuntimeException explain(TableSet tables, DataAccessException failure) {

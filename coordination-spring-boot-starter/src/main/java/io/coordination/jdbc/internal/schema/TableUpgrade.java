@@ -28,11 +28,6 @@ public final class TableUpgrade {
      */
     private static final int TIMEOUT_SECONDS = 2;
 
-    @FunctionalInterface
-    private interface Alteration {
-        void run(Statement statement, String table, String sql) throws SQLException;
-    }
-
     private final List<TableChange> changes;
     private final UnaryOperator<String> tableNames;
 
@@ -48,26 +43,12 @@ public final class TableUpgrade {
      * @param connection a connection without uncommitted work
      */
     public void run(Connection connection) {
-        run(connection, (statement, table, sql) -> Dialect.of(connection).alterTableInUse(statement, table, sql));
-    }
-
-    /** Like {@link #run(Connection)}, for tables that have just been created, so that no instance writes to them yet. */
-    void runOnNewTables(Connection connection) {
-        run(connection, (statement, table, sql) -> statement.execute(sql));
-    }
-
-    private void run(Connection connection, Alteration alteration) {
         for (TableChange change : changes) {
             String table = tableNames.apply(change.table());
             try {
                 Optional<Catalog> catalog = DatabaseProduct.of(connection).map(Catalog::of);
                 if (catalog.isPresent()) {
-                    makeIfMissing(
-                            connection,
-                            alteration,
-                            table,
-                            change.statement(table),
-                            change.countQuery(catalog.get(), table));
+                    makeIfMissing(connection, table, change.statement(table), change.countQuery(catalog.get(), table));
                 }
             } catch (SQLException failure) {
                 log.warn(
@@ -83,13 +64,13 @@ public final class TableUpgrade {
         }
     }
 
-    private static void makeIfMissing(
-            Connection connection, Alteration alteration, String table, String sql, String query) throws SQLException {
+    private static void makeIfMissing(Connection connection, String table, String sql, String query)
+            throws SQLException {
         if (!isMissing(connection, query)) {
             return;
         }
         try {
-            execute(connection, alteration, table, sql);
+            execute(connection, table, sql);
             log.info("Updated a table for this release: {}", sql);
         } catch (SQLException failure) {
             if (!connection.getAutoCommit()) {
@@ -102,13 +83,12 @@ public final class TableUpgrade {
         }
     }
 
-    private static void execute(Connection connection, Alteration alteration, String table, String sql)
-            throws SQLException {
+    private static void execute(Connection connection, String table, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             int previousTimeout = statement.getQueryTimeout();
             statement.setQueryTimeout(TIMEOUT_SECONDS);
             try {
-                alteration.run(statement, table, sql);
+                Dialect.of(connection).alterTableInUse(statement, table, sql);
             } finally {
                 // H2 applies the timeout to the whole connection
                 statement.setQueryTimeout(previousTimeout);
