@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a declared type shows before any value exists. Each text has its remedy.
+ * The problems that a declared type shows before any value exists. Each text has its remedy.
  *
  * @param unreadable a part that Jackson cannot create, or null if there is none
  * @param ignoredFields the fields that are lost if they have a value

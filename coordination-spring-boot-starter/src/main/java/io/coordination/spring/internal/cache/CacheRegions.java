@@ -38,7 +38,7 @@ final class CacheRegions {
     private static final String DECLARE =
             "List it in coordination.caches.local if each instance has its own entries, or else in coordination.caches.shared.";
 
-    /** What the user has said about a cache. */
+    /** The kind that the configuration gives a cache. */
     enum Declaration {
         NONE,
         LOCAL,

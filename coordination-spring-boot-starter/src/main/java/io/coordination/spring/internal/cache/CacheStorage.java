@@ -21,7 +21,7 @@ interface CacheStorage {
 
     interface Slot extends CacheSlot {
 
-        /** What is assumed for a cache that does not tell its time to live. */
+        /** Assumed for a cache that does not tell its time to live. */
         Duration UNKNOWN_TIME_TO_LIVE = Duration.ofSeconds(1);
 
         Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);

@@ -16,7 +16,7 @@ import org.ehcache.spi.loaderwriter.CacheLoaderWriterConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.util.ClassUtils;
 
-/** What Spring's interface does not tell about a cache. Only the classes of the library in use are loaded. */
+/** The traits of a cache that Spring's interface hides. Only the classes of the library in use are loaded. */
 @SuppressWarnings("unchecked") // Spring declares all keys and values as Object
 record NativeCache(
         Predicate<Object> contains,

@@ -4,16 +4,20 @@ import static io.coordination.spring.internal.cache.CachingInstance.eventually;
 import static io.coordination.spring.internal.cache.CachingInstance.onOtherThread;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.cache.internal.CacheCounts;
 import io.coordination.cache.internal.ClearReason;
 import io.coordination.channel.Channel;
 import io.coordination.channel.PeerChannel;
 import io.coordination.redis.RealRedis;
+import io.coordination.redis.RedisCluster;
 import io.coordination.spring.internal.cache.CachingInstance.CacheAdviceOutside;
 import io.coordination.spring.internal.lifecycle.Applications;
 import io.coordination.stomp.FreePort;
 import io.coordination.test.network.Wire;
+import java.io.IOException;
 import java.io.Serializable;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,11 +27,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cache.Cache;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
@@ -156,6 +163,28 @@ class CacheFailureTests {
                 .isZero();
         assertThat(redis.opsForValue().get("colon-" + name + ":7:cart")).isEqualTo("two books");
         assertThat(keysCommands.get()).isEqualTo(before);
+    }
+
+    @Test
+    void ownClearScansARedisCluster(@TempDir Path folder) throws IOException {
+        try (RedisCluster cluster = new RedisCluster(folder)) {
+            LettuceConnectionFactory connections = cluster.connections();
+            connections.start();
+            try {
+                StringRedisTemplate redis = new StringRedisTemplate(connections);
+                Stream.of("user::7", "user::8", "user:7:cart")
+                        .forEach(key -> redis.opsForValue().set(key, "old"));
+                Cache cache = RedisCacheManager.create(connections).getCache("user");
+
+                new RedisStorage(cache, Customization.NONE, new CacheCounts(), region -> {})
+                        .region()
+                        .clear(ClearReason.INSTANCE_LOST);
+
+                assertThat(redis.keys("*")).containsExactly("user:7:cart");
+            } finally {
+                connections.destroy();
+            }
+        }
     }
 
     @Test
