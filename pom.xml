@@ -87,9 +87,7 @@
         <jetbrains-annotations.version>23.0.0</jetbrains-annotations.version>
         <lincheck.version>3.7</lincheck.version>
         <spotbugs-annotations.version>4.0.2</spotbugs-annotations.version>
-        <jmh.version>1.37</jmh.version>
         <!-- Compared in benchmarks -->
-        <lock4j.version>2.2.7</lock4j.version>
         <shedlock.version>7.2.1</shedlock.version>
         <selenium.version>4.49.0</selenium.version>
         <!-- STOMP for JavaScript, and the WebSocket that Node lacks before 22: an independent client -->

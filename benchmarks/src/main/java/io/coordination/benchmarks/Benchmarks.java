@@ -1,25 +1,13 @@
 package io.coordination.benchmarks;
 
-import io.coordination.benchmarks.browsers.BrowsersSuite;
 import io.coordination.benchmarks.caches.CachesSuite;
-import io.coordination.benchmarks.clock.ClocksSuite;
-import io.coordination.benchmarks.footprint.Footprint;
-import io.coordination.benchmarks.footprint.GrowthSuite;
 import io.coordination.benchmarks.jobs.JobsSuite;
 import io.coordination.benchmarks.listeners.ListenersSuite;
 import io.coordination.benchmarks.messages.MessagesSuite;
-import io.coordination.benchmarks.operation.OperationsSuite;
-import io.coordination.benchmarks.page.PageSuite;
-import io.coordination.benchmarks.peers.DiscoverySuite;
-import io.coordination.benchmarks.peers.FailoverSuite;
 import io.coordination.benchmarks.peers.PeersSuite;
 import io.coordination.benchmarks.recovery.RecoverySuite;
-import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.ResultPage;
-import io.coordination.benchmarks.report.Suite;
 import io.coordination.benchmarks.startup.StartupSuite;
-import io.coordination.benchmarks.state.StateSuite;
-import io.coordination.benchmarks.stores.PermitsSuite;
 import io.coordination.benchmarks.stores.Selection;
 import io.coordination.benchmarks.stores.StoresSuite;
 import io.coordination.benchmarks.timers.TimersSuite;
@@ -69,31 +57,21 @@ public final class Benchmarks {
     private static Map<String, Benchmark> benchmarks(Selection selection) {
         int rounds = Integer.getInteger("rounds", 3);
         Duration iteration = Duration.ofMillis(Long.getLong("millis", 1_000));
-        Comparison comparison = new Comparison(rounds, iteration.toMillis());
+
         Map<String, Benchmark> benchmarks = new LinkedHashMap<>();
-        for (Suite suite : Suites.all()) {
-            benchmarks.put(suite.name(), () -> comparison.run(suite));
-        }
-        benchmarks.put("operations", () -> new OperationsSuite(rounds, comparison).run());
-        benchmarks.put("clocks", () -> new ClocksSuite(comparison).run());
-        benchmarks.put("footprint", Footprint::measure);
-        benchmarks.put("growth", () -> new GrowthSuite(rounds).run());
+
         benchmarks.put("startup", () -> StartupSuite.measure(5 * rounds));
         benchmarks.put("peers", () -> new PeersSuite(rounds, iteration).run());
         benchmarks.put("stores", () -> new StoresSuite(rounds, iteration, selection).run());
         benchmarks.put("transactions", () -> new TransactionsSuite(rounds, iteration, System.getenv()).run());
-        benchmarks.put("permits", () -> new PermitsSuite(rounds, iteration).run());
+
         benchmarks.put("messages", () -> new MessagesSuite(rounds, iteration, System.getenv()).run());
         benchmarks.put("listeners", () -> new ListenersSuite(rounds, iteration, System.getenv()).run());
         benchmarks.put("recovery", () -> new RecoverySuite(rounds, iteration, System.getenv()).run());
         benchmarks.put("jobs", () -> new JobsSuite(rounds, System.getenv()).run());
-        benchmarks.put("copies", () -> new DiscoverySuite(System.getenv()).run());
-        benchmarks.put("browsers", () -> new BrowsersSuite(rounds).run());
+
         benchmarks.put("timers", () -> new TimersSuite(rounds).run());
         benchmarks.put("caches", () -> new CachesSuite(rounds).run());
-        benchmarks.put("page", PageSuite::run);
-        benchmarks.put("states", () -> new StateSuite(comparison).run());
-        benchmarks.put("failover", () -> new FailoverSuite(5 * rounds).run());
 
         return benchmarks;
     }

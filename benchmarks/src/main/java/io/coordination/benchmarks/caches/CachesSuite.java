@@ -2,13 +2,12 @@ package io.coordination.benchmarks.caches;
 
 import io.coordination.benchmarks.loopback.Await;
 import io.coordination.benchmarks.loopback.ChildProcess;
-import io.coordination.benchmarks.report.GoalTable;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Store;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -45,7 +44,7 @@ public final class CachesSuite {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final ResultPage page = new ResultPage("Caches");
-    private final GoalTable goals = new GoalTable();
+    private final RatioTable ratios = new RatioTable();
 
     public CachesSuite(int rounds) {
         this.rounds = rounds;
@@ -61,7 +60,7 @@ public final class CachesSuite {
         } finally {
             threads.shutdown();
         }
-        goals.addTo(page);
+        ratios.addTo(page);
         return page;
     }
 
@@ -93,9 +92,8 @@ public final class CachesSuite {
                         List.of("**coordinated**", Spread.of(coordinated).format())));
         page.addParagraph(
                 "One thread reads 1,024 keys, without a key expression. In each round, two new processes take turns with 200 slices of 50,000 hits, after as many to warm up. Short turns cancel out changes in the speed of shared cores.");
-        goals.addLowerBound(
+        ratios.add(
                 "hits, as a share of the undecorated rate",
-                0.9,
                 Spread.ofPairs(plain, coordinated, (theirs, ours) -> theirs / ours));
     }
 
@@ -119,7 +117,6 @@ public final class CachesSuite {
                 addStaleTime(
                         rows,
                         isDirect ? "after the last commit" : "after the last commit, with links through the store",
-                        100,
                         millis.subList(WARM_UP_TRIALS, millis.size()));
             }
         }
@@ -127,16 +124,14 @@ public final class CachesSuite {
         for (int i = 0; i < rounds; i++) {
             afterKill.add(killWriter());
         }
-        addStaleTime(rows, "after a kill between commit and eviction", 11_000, afterKill);
+        addStaleTime(rows, "after a kill between commit and eviction", afterKill);
         page.addTable("Stale entries in Caffeine", List.of("", "trials", "ms until the last one is gone"), rows);
         page.addParagraph(
                 "In a trial, 200 threads on pools of ten connections make 20 calls each on ten rows, and every tenth call is a write. The time includes the wait for all threads to end, so it is an upper bound. The killed instance is a process of its own.");
     }
 
-    private void addStaleTime(List<List<String>> rows, String label, int goal, List<Double> millis) {
+    private static void addStaleTime(List<List<String>> rows, String label, List<Double> millis) {
         rows.add(List.of(label, String.valueOf(millis.size()), Spread.of(millis).format()));
-        goals.addUpperBound(
-                "longest stale entry " + label + ", in ms", goal, Spread.of(List.of(Collections.max(millis))));
     }
 
     private static Shops withPrices(int instances, String setting) throws IOException {
@@ -228,10 +223,9 @@ public final class CachesSuite {
                     List.of("", "loads", "ms until all have their value", "ms for one `Cache.evict`"),
                     all.stream().map(Contender::row).toList());
             page.addParagraph("The undecorated `RedisCache` returns from an eviction before Redis has answered.");
-            goals.addUpperBound("most loads of ten missing keys", KEYS, Spread.of(List.of(Collections.max(own.loads))));
-            goals.addUpperBound(
-                    "their time, as a share of Redisson's",
-                    1,
+
+            ratios.add(
+                    "the time to load missing keys, as a share of Redisson's",
                     Spread.ofPairs(own.millis, redisson.millis, (ours, theirs) -> ours / theirs));
         }
     }

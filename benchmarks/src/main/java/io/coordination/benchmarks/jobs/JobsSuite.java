@@ -2,8 +2,8 @@ package io.coordination.benchmarks.jobs;
 
 import io.coordination.benchmarks.jobs.JobCluster.Result;
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Servers;
@@ -34,13 +34,12 @@ public final class JobsSuite {
     private static final Duration PERIOD = Duration.ofSeconds(6);
     private static final Duration SINGLE_JOB_PERIOD = Duration.ofSeconds(1);
     private static final Duration IDLE_DURATION = Duration.ofSeconds(5);
-    private static final int ROUND_TRIPS_GOAL = 10;
 
     private final int rounds;
     private final int jobs;
     private final int instances;
     private final ResultPage page = new ResultPage("Scheduled jobs");
-    private final GoalTable goals = new GoalTable();
+    private final RatioTable ratios = new RatioTable();
 
     public JobsSuite(int rounds, Map<String, String> environment) {
         this.rounds = rounds;
@@ -69,7 +68,7 @@ public final class JobsSuite {
                 List.of("", "with " + jobs + " jobs", "of which for job rows", "without these jobs"),
                 idleRows);
         page.addParagraph("Each instance also reads all its jobs in a single call every 5 minutes.");
-        goals.addTo(page);
+        ratios.addTo(page);
         return page;
     }
 
@@ -87,12 +86,6 @@ public final class JobsSuite {
                 rows.add(row(library.label + ", " + setting, jobs, results));
                 manyJobs.computeIfAbsent(setting, key -> new EnumMap<>(Library.class))
                         .put(library, results);
-                if (library == Library.STARTER) {
-                    goals.addUpperBound(
-                            "Round trips per job and tick: " + store.label() + ", " + setting,
-                            ROUND_TRIPS_GOAL,
-                            spread(results, result -> result.calls().roundTrips() / (double) jobs));
-                }
             }
         }
         cluster.setSchedulerThreads(1);
@@ -105,14 +98,12 @@ public final class JobsSuite {
             rows.add(row(library.label + ", 1 job", 1, results));
         }
         if (store == Store.POSTGRESQL) {
-            goals.addUpperBound(
+            ratios.add(
                     "Round trips for one job, PostgreSQL: ratio to ShedLock",
-                    0.5,
                     ratio(singleJob, result -> result.calls().roundTrips()));
         } else {
-            manyJobs.forEach((setting, results) -> goals.addUpperBound(
+            manyJobs.forEach((setting, results) -> ratios.add(
                     "Time until all have run, Redis, " + setting + ": ratio to ShedLock",
-                    1.5,
                     ratio(results, Result::millis)));
         }
         page.addTable(

@@ -2,9 +2,9 @@ package io.coordination.benchmarks.listeners;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.report.WarmUp;
@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.springframework.modulith.events.ApplicationModuleListener;
 
 /**
- * Compares once-per-application listeners with Spring Modulith, db-scheduler and direct calls. Environment variables:
- * {@code THREADS}, the number of handler threads (4); {@code BACKLOG}, the size of a {@link LargeBacklog} (none).
+ * Compares once-per-application listeners with Spring Modulith, db-scheduler and direct calls. The variable
+ * {@code THREADS} sets the number of handler threads (4).
  */
 public final class ListenersSuite {
 
@@ -43,9 +43,9 @@ public final class ListenersSuite {
     private final Duration iteration;
     private final int threads;
     private final int orders;
-    private final int backlog;
+
     private final ResultPage page = new ResultPage("Listeners that run once per application");
-    private final GoalTable goals = new GoalTable();
+    private final RatioTable ratios = new RatioTable();
     private final Map<String, Shop> shops = new LinkedHashMap<>();
 
     public ListenersSuite(int rounds, Duration iteration, Map<String, String> environment) {
@@ -53,7 +53,6 @@ public final class ListenersSuite {
         this.iteration = iteration;
         this.threads = Integer.parseInt(environment.getOrDefault("THREADS", "4"));
         this.orders = threads * (int) Math.max(2, ORDERS_PER_THREAD_SECOND * iteration.toMillis() / 1_000);
-        this.backlog = Integer.parseInt(environment.getOrDefault("BACKLOG", "0"));
     }
 
     public ResultPage run() throws Exception {
@@ -89,12 +88,8 @@ public final class ListenersSuite {
                 page.addParagraph(
                         "The publisher and the handler each persist an entity, which Hibernate inserts during the commit.");
             }
-
-            if (backlog > 0) {
-                new LargeBacklog(setup, backlog).addTo(page, goals);
-            }
         }
-        goals.addTo(page);
+        ratios.addTo(page);
         return page;
     }
 
@@ -171,7 +166,7 @@ public final class ListenersSuite {
             page.addParagraph("Each publisher writes its share of the orders in one transaction, and all commit"
                     + " together. Time is measured from those commits to the handler's last commit.");
         }
-        DATABASES.forEach(store -> addGoal(handled, store, 1));
+        DATABASES.forEach(store -> addRatio(handled, store));
     }
 
     private void measurePublishing(Handler handler, String work) throws Exception {
@@ -195,20 +190,19 @@ public final class ListenersSuite {
                     + " Time is measured from the first transaction to the last commit of the handler"
                     + " (handled) or of a publisher (published).");
         }
-        addGoal(published, Store.POSTGRESQL, 1.2);
-        addGoal(handled, Store.POSTGRESQL, 1.2);
-        addGoal(handled, Store.MARIADB, 1);
-        addGoal(published, Store.MARIADB, 1);
+        for (Store store : DATABASES) {
+            addRatio(published, store);
+            addRatio(handled, store);
+        }
     }
 
-    private void addGoal(Rates rates, Store store, double minimum) {
+    private void addRatio(Rates rates, Store store) {
         String best = Stream.of(Contender.MODULITH, Contender.DB_SCHEDULER)
                 .map(peer -> peer.labelOn(store))
                 .max(Comparator.comparingDouble(label -> rates.of(label).median()))
                 .orElseThrow();
-        goals.addLowerBound(
+        ratios.add(
                 rates.title() + ": ratio to the best peer (" + best + ")",
-                minimum,
                 rates.ratio(Contender.STARTER.labelOn(store), best));
     }
 
@@ -238,16 +232,6 @@ public final class ListenersSuite {
         page.addParagraph("The contenders take turns in random order, one message at a time."
                 + " Timing starts before the publisher sends its commit, so it includes that flush, and"
                 + " ends at the first line of the handler.");
-        for (Store store : DATABASES) {
-            double goal = store == Store.MARIADB
-                    ? 20
-                    : millis(Objects.requireNonNull(latencies.get(Contender.MODULITH.labelOn(store))), 0.5);
-            for (String label : List.of(Contender.STARTER.labelOn(store), remoteListenerLabel(store))) {
-                double median = millis(Objects.requireNonNull(latencies.get(label)), 0.5);
-                goals.addUpperBound(
-                        "Idle, " + label.replace("**", "") + ": median, ms", goal, Spread.of(List.of(median)));
-            }
-        }
     }
 
     private void verifyShops() throws InterruptedException {

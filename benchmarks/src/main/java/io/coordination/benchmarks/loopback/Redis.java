@@ -2,7 +2,6 @@ package io.coordination.benchmarks.loopback;
 
 import java.io.Closeable;
 import java.io.IOException;
-import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import redis.embedded.RedisServer;
 
 /** A local Redis server without persistence. */
@@ -18,14 +17,6 @@ public final class Redis implements Closeable {
 
     public Redis() throws IOException {
         server.start();
-    }
-
-    /** Creates the connection factory for one instance. */
-    public LettuceConnectionFactory createConnectionFactory() {
-        LettuceConnectionFactory connectionFactory = new LettuceConnectionFactory(Loopback.host(), port);
-        connectionFactory.afterPropertiesSet();
-        connectionFactory.start();
-        return connectionFactory;
     }
 
     public int port() {

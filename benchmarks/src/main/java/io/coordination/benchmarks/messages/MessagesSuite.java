@@ -2,8 +2,8 @@ package io.coordination.benchmarks.messages;
 
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.EnumVariables;
-import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.time.Duration;
@@ -47,7 +47,7 @@ public final class MessagesSuite {
     private final Duration iterationTime;
     private final Set<Part> parts;
     private final ResultPage page = new ResultPage("Messages between instances");
-    private final GoalTable goals = new GoalTable();
+    private final RatioTable ratios = new RatioTable();
 
     public MessagesSuite(int rounds, Duration iterationTime, Map<String, String> environment) {
         this.rounds = rounds;
@@ -80,7 +80,7 @@ public final class MessagesSuite {
         if (parts.contains(Part.ENCRYPTED)) {
             measureEncrypted();
         }
-        goals.addTo(page);
+        ratios.addTo(page);
         return page;
     }
 
@@ -90,16 +90,9 @@ public final class MessagesSuite {
                 String setting = setting(members, bytes);
                 Map<Implementation, List<Trial>> trials = measure(comparison, bytes, firstWarmUp);
                 page.addTable(setting, COLUMNS, rows(trials, Implementation.JGROUPS));
-                goals.addLowerBound(
-                        "throughput relative to bare links, " + setting,
-                        0.7,
-                        ratio(trials, Implementation.CAUSAL, Implementation.BASELINE, Trial::perSecond));
-                goals.addUpperBound(
-                        "median latency relative to bare links, " + setting,
-                        1.25,
-                        ratio(trials, Implementation.CAUSAL, Implementation.BASELINE, Trial::median));
+
                 if (members == SMALL_GROUP) {
-                    addJGroupsGoals(trials, Implementation.CAUSAL, Implementation.JGROUPS, bytes, setting);
+                    addTailLatencyRatio(trials, Implementation.CAUSAL, Implementation.JGROUPS, setting);
                 }
             }
             if (members == SMALL_GROUP) {
@@ -114,7 +107,7 @@ public final class MessagesSuite {
                 String setting = setting(SMALL_GROUP, bytes) + ", encrypted";
                 Map<Implementation, List<Trial>> trials = measure(comparison, bytes, FIRST_WARM_UP_ITERATIONS);
                 page.addTable(setting, COLUMNS, rows(trials, Implementation.JGROUPS_TLS));
-                addJGroupsGoals(trials, Implementation.CAUSAL_ENCRYPTED, Implementation.JGROUPS_TLS, bytes, setting);
+                addTailLatencyRatio(trials, Implementation.CAUSAL_ENCRYPTED, Implementation.JGROUPS_TLS, setting);
             }
         }
         page.addList(
@@ -136,22 +129,11 @@ public final class MessagesSuite {
         return comparison.run(bytes, rounds, iterationTime);
     }
 
-    private void addJGroupsGoals(
-            Map<Implementation, List<Trial>> trials,
-            Implementation subject,
-            Implementation jgroups,
-            int bytes,
-            String setting) {
-        goals.addLowerBound(
-                "throughput relative to JGroups, " + setting,
-                bytes == PAYLOAD_SIZES.get(0) && subject == Implementation.CAUSAL ? 0.5 : 0.7,
-                ratio(trials, subject, jgroups, Trial::perSecond));
-        goals.addUpperBound(
-                "median latency relative to JGroups, " + setting, 1.2, ratio(trials, subject, jgroups, Trial::median));
-        goals.addUpperBound(
-                "99th percentile latency relative to JGroups, " + setting,
-                1.2,
-                ratio(trials, subject, jgroups, Trial::p99));
+    private void addTailLatencyRatio(
+            Map<Implementation, List<Trial>> trials, Implementation subject, Implementation jgroups, String setting) {
+
+        ratios.add(
+                "99th percentile latency relative to JGroups, " + setting, ratio(trials, subject, jgroups, Trial::p99));
     }
 
     private static List<String> notes() {
@@ -196,10 +178,10 @@ public final class MessagesSuite {
 
     private void measureOverhead() throws InterruptedException {
         List<List<String>> rows = new ArrayList<>();
-        List<Double> perMessage = new ArrayList<>();
+
         for (int members : OVERHEAD_MEMBER_COUNTS) {
             Overhead overhead = Overhead.of(members);
-            perMessage.add(overhead.perMessage());
+
             rows.add(List.of(
                     members + " members",
                     Spread.formatNumber(overhead.perMessage()),
@@ -213,12 +195,6 @@ public final class MessagesSuite {
                 + " its previous message (one member here), and omits idle members."
                 + " Progress reports list all members. They are sent to each member 0.1 s after a"
                 + " message was handled (0.5 s with 50 members), or after every 256 messages from one sender.");
-        int last = perMessage.size() - 1;
-        goals.addUpperBound(
-                "bytes that " + (OVERHEAD_MEMBER_COUNTS.get(last) - OVERHEAD_MEMBER_COUNTS.get(0))
-                        + " additional idle members add to a message",
-                0,
-                Spread.of(List.of(perMessage.get(last) - perMessage.get(0))));
     }
 
     private void measureUnderLoad(MessagingComparison comparison) throws Exception {

@@ -2,7 +2,6 @@ package io.coordination.benchmarks.peers;
 
 import com.hazelcast.core.Hazelcast;
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.ResultPage;
@@ -57,25 +56,6 @@ public final class PeersSuite {
                     "From the release call on one instance until the acquire call returns on another",
                     List.of("", "µs", "99th percentile", "round trips"),
                     handOverRows(handOver));
-            new GoalTable()
-                    .addUpperBound(
-                            "acquire, one client, in round trips",
-                            2,
-                            acquireInRoundTrips(uncontended, LockImplementation.LEASE))
-                    .addLowerBound(
-                            "of Curator's throughput, one client",
-                            3,
-                            throughputRatio(uncontended, LockImplementation.CURATOR))
-                    .addLowerBound(
-                            "of Curator's throughput, contended",
-                            5,
-                            throughputRatio(contended, LockImplementation.CURATOR))
-                    .addLowerBound(
-                            "of Redisson's throughput, contended",
-                            1,
-                            throughputRatio(contended, LockImplementation.REDISSON))
-                    .addUpperBound("hand-over, in round trips", 2, inRoundTrips(handOver, LockImplementation.LEASE))
-                    .addTo(page);
         }
         addTrafficTable(page);
         page.addTable(

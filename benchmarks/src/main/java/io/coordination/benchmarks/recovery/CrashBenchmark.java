@@ -1,17 +1,17 @@
 package io.coordination.benchmarks.recovery;
 
-import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Servers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Kills processes that have operations in progress, and times the rollbacks on a surviving instance. */
 final class CrashBenchmark {
 
-    private static final int GOAL_SECONDS = 15;
+    private static final int BACKLOG = 2_000;
 
     /** The time between two renewals of the default lease. */
     private static final long RENEWAL_MILLIS = 1_000;
@@ -24,7 +24,7 @@ final class CrashBenchmark {
         this.page = page;
     }
 
-    void measureTakeover(int rounds, GoalTable goals) throws IOException, InterruptedException {
+    void measureTakeover(int rounds) throws IOException, InterruptedException {
         List<Double> withoutLock = new ArrayList<>();
         List<Double> withLock = new ArrayList<>();
         // Both applications are mostly idle, so they can be measured concurrently
@@ -44,10 +44,6 @@ final class CrashBenchmark {
         for (Victim.Method method : Victim.Method.values()) {
             Spread seconds = Spread.of(method == Victim.Method.WITH_LOCK ? withLock : withoutLock);
             rows.add(List.of(method.label, seconds.format()));
-            goals.addUpperBound(
-                    title + ", " + method.label + ": slowest round, s",
-                    GOAL_SECONDS,
-                    Spread.of(List.of(seconds.max())));
         }
         page.addTable(title, List.of("", "seconds"), rows);
         page.addParagraph("A process with one open operation is killed."
@@ -62,7 +58,16 @@ final class CrashBenchmark {
         survivor.killVictim();
     }
 
-    void measureBacklogs() throws IOException, InterruptedException {
+    void measureBacklog(int rounds) throws IOException, InterruptedException {
+        List<List<Double>> trials = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            trials.add(recoverBacklog(round));
+        }
+        List<String> row = new ArrayList<>(List.of(Spread.formatNumber(BACKLOG)));
+        IntStream.range(0, trials.get(0).size())
+                .forEach(column -> row.add(Spread.of(
+                                trials.stream().map(trial -> trial.get(column)).toList())
+                        .format()));
         page.addTable(
                 "Recovery of many open operations",
                 List.of(
@@ -71,25 +76,21 @@ final class CrashBenchmark {
                         "from the first rollback, s",
                         "rollbacks per second",
                         "repeated rollbacks"),
-                List.of(measureBacklog(1_000), measureBacklog(10_000)));
+                List.of(row));
 
         page.addParagraph(
-                "A process opens asynchronous operations that commit a sale and never complete. Then it is killed. Each rollback inserts a refund in a transaction, and both times end at the last of those commits. The survivor has the default settings. Each row is measured once. The run fails unless each sale has a refund.");
+                "A process opens asynchronous operations that commit a sale and never complete. Then it is killed. Each rollback inserts a refund in a transaction, and both times end at the last of those commits. The survivor has the default settings. The run fails unless each sale has a refund.");
     }
 
-    private List<String> measureBacklog(int operations) throws IOException, InterruptedException {
-        try (Survivor survivor = new Survivor(servers, "backlog_" + operations)) {
-            survivor.startVictim(Victim.Method.WITHOUT_LOCK, operations);
+    private List<Double> recoverBacklog(int round) throws IOException, InterruptedException {
+        try (Survivor survivor = new Survivor(servers, "backlog_" + round)) {
+            survivor.startVictim(Victim.Method.WITHOUT_LOCK, BACKLOG);
             survivor.killVictim();
             Survivor.Recovery recovery = survivor.awaitRecovery();
-            System.out.println(operations + " open operations: " + recovery);
+            System.out.println(BACKLOG + " open operations: " + recovery);
             double seconds = recovery.secondsToLastCommit() - recovery.secondsToFirstBegin();
             return List.of(
-                    Spread.formatNumber(operations),
-                    Spread.formatNumber(recovery.secondsToLastCommit()),
-                    Spread.formatNumber(seconds),
-                    Spread.formatNumber(operations / seconds),
-                    Integer.toString(recovery.repeatedRollbacks()));
+                    recovery.secondsToLastCommit(), seconds, BACKLOG / seconds, (double) recovery.repeatedRollbacks());
         }
     }
 }

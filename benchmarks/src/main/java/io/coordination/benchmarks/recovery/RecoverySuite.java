@@ -4,8 +4,8 @@ import com.github.kagkarlsson.scheduler.Scheduler;
 import dev.dbos.transact.DBOS;
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.EnumVariables;
-import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.stores.Schedule;
 import io.coordination.benchmarks.stores.Servers;
@@ -33,7 +33,7 @@ public final class RecoverySuite {
     private final Set<Part> parts;
     private final Set<Implementation> implementations;
     private final ResultPage page = new ResultPage("Durable operations, and their recovery");
-    private final GoalTable goals = new GoalTable();
+    private final RatioTable ratios = new RatioTable();
 
     public RecoverySuite(int rounds, Duration iteration, Map<String, String> environment) {
         this.schedule = new Schedule(rounds, iteration);
@@ -62,16 +62,16 @@ public final class RecoverySuite {
         LogSilencer.silence();
         addDescription();
         try (Servers servers = new Servers()) {
-            measureRates(new Throughput(servers, schedule, page, goals));
+            measureRates(new Throughput(servers, schedule, page, ratios));
             CrashBenchmark crashes = new CrashBenchmark(servers, page);
             if (parts.contains(Part.TAKEOVER)) {
-                crashes.measureTakeover(schedule.rounds(), goals);
+                crashes.measureTakeover(schedule.rounds());
             }
             if (parts.contains(Part.BACKLOG)) {
-                crashes.measureBacklogs();
+                crashes.measureBacklog(schedule.rounds());
             }
         }
-        goals.addTo(page);
+        ratios.addTo(page);
         return page;
     }
 

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.recovery;
 
-import io.coordination.benchmarks.report.GoalTable;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.report.WarmUp;
@@ -31,13 +31,13 @@ final class Throughput {
     private final Servers servers;
     private final Schedule schedule;
     private final ResultPage page;
-    private final GoalTable goals;
+    private final RatioTable ratios;
 
-    Throughput(Servers servers, Schedule schedule, ResultPage page, GoalTable goals) {
+    Throughput(Servers servers, Schedule schedule, ResultPage page, RatioTable ratios) {
         this.servers = servers;
         this.schedule = schedule;
         this.page = page;
-        this.goals = goals;
+        this.ratios = ratios;
     }
 
     /** Adds a table for each number of threads and each workload. */
@@ -104,17 +104,14 @@ final class Throughput {
         page.addTable(title, COLUMNS, rows);
         implementations.stream()
                 .filter(Implementation::usesStarter)
-                .forEach(implementation -> addGoals(title, implementation, trials, threads));
+                .forEach(implementation -> addRatios(title, implementation, trials));
     }
 
-    private void addGoals(
-            String title, Implementation implementation, Map<Implementation, Trials> trials, int threads) {
+    private void addRatios(String title, Implementation implementation, Map<Implementation, Trials> trials) {
         String prefix = title + ", " + implementation.label.replace("**", "") + ": ratio to ";
         for (Implementation other : trials.keySet()) {
             if (other.isCompetitor()) {
-                goals.addLowerBound(prefix + other.label, 1, Trials.ratio(trials, implementation, other));
-            } else if (other == Implementation.PLAIN && threads > 1) {
-                goals.addLowerBound(prefix + other.label, 0.7, Trials.ratio(trials, implementation, other));
+                ratios.add(prefix + other.label, Trials.ratio(trials, implementation, other));
             }
         }
     }

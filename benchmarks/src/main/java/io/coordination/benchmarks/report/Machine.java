@@ -1,6 +1,5 @@
 package io.coordination.benchmarks.report;
 
-import com.baomidou.lock.annotation.Lock4j;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +19,7 @@ public final class Machine {
                 + System.getProperty("os.name") + ", "
                 + System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version") + ". Spring Boot "
                 + SpringBootVersion.getVersion() + ", Spring " + SpringVersion.getVersion() + ", Spring Integration "
-                + version(LockRegistry.class) + ", ShedLock " + version(LockProvider.class) + ", lock4j "
-                + version(Lock4j.class) + ".";
+                + version(LockRegistry.class) + ", ShedLock " + version(LockProvider.class) + ".";
     }
 
     private static String processorName() {

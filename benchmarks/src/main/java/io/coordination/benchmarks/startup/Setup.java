@@ -12,20 +12,7 @@ import java.util.stream.Stream;
 enum Setup {
     BARE("without locks", BareApplication.class, ""),
     SHEDLOCK("ShedLock", ShedLockApplication.class, "shedlock-(core|spring|provider-jdbc-template|sql-support)"),
-    V2("this starter, v2", LockedApplication.class, Setup.STARTER),
-    V1_WITHOUT_LINKS(
-            "this starter, v1 without links",
-            LockedApplication.class,
-            Setup.STARTER,
-            "coordination.defaults=v1",
-            "coordination.store=jdbc",
-            "coordination.peers.enabled=false"),
-    V1(
-            "this starter, v1",
-            LockedApplication.class,
-            Setup.STARTER,
-            "coordination.defaults=v1",
-            "coordination.store=jdbc");
+    V2("this starter, v2", LockedApplication.class, Setup.STARTER);
 
     private static final String STARTER = "coordination-(core|spring-boot-starter)|spring-messaging|tls-channel";
 
@@ -38,13 +25,11 @@ enum Setup {
     final String label;
     private final Class<?> application;
     private final String jars;
-    private final List<String> properties;
 
-    Setup(String label, Class<?> application, String jars, String... properties) {
+    Setup(String label, Class<?> application, String jars) {
         this.label = label;
         this.application = application;
         this.jars = "(" + COMMON + "|" + jars + ")(-\\d.*)?\\.jar";
-        this.properties = List.of(properties);
     }
 
     /** Starts the application in a new JVM. */
@@ -60,7 +45,6 @@ enum Setup {
                 application.getName()));
         Stream.of(
                         database.stream().filter(property -> property.startsWith("spring.datasource.")),
-                        properties.stream(),
                         Stream.of(further),
                         Stream.of(
                                 "spring.application.name=shop",

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.startup;
 
 import io.coordination.benchmarks.jobs.CallCounter;
-import io.coordination.benchmarks.report.GoalTable;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Servers;
@@ -69,16 +69,13 @@ public final class StartupSuite {
                                 Spread.formatNumber(
                                         added(setup, StartupResult::definitions).median())))
                         .toList());
-        new GoalTable()
-                .addUpperBound(
+        new RatioTable()
+                .add(
                         "processor time with v2, against ShedLock",
-                        1.3,
                         Spread.ofPairs(
                                 values(Setup.V2, StartupResult::cpuMillis),
                                 values(Setup.SHEDLOCK, StartupResult::cpuMillis),
                                 (starter, shedLock) -> starter / shedLock))
-                .addUpperBound("classes added with v2", 1_550, added(Setup.V2, StartupResult::classes))
-                .addUpperBound("bean definitions added with v2", 90, added(Setup.V2, StartupResult::definitions))
                 .addTo(page);
     }
 

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.GoalTable;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.lock.DistributedLockManager;
@@ -36,7 +36,7 @@ final class HandOverCost implements Measurement {
     }
 
     @Override
-    public void addTo(ResultPage page, GoalTable goals) throws Exception {
+    public void addTo(ResultPage page, RatioTable ratios) throws Exception {
         List<Double> withFewInstances = measureScriptsPerHandOver(FEW_INSTANCES);
         List<Double> withManyInstances = measureScriptsPerHandOver(MANY_INSTANCES);
         page.addTable(
@@ -52,9 +52,8 @@ final class HandOverCost implements Measurement {
         page.addParagraph("Each instance has one thread, which holds the lock for " + HOLD_TIME.toMillis()
                 + " ms and immediately requests it again. Each grant counts as a hand-over."
                 + " The scripts are counted by `INFO commandstats`.");
-        goals.addUpperBound(
+        ratios.add(
                 "Scripts for each hand-over: ratio of " + MANY_INSTANCES + " instances to " + FEW_INSTANCES,
-                2,
                 Spread.ofPairs(
                         withManyInstances, withFewInstances, (manyScripts, fewScripts) -> manyScripts / fewScripts));
     }

@@ -7,9 +7,7 @@ import java.util.Set;
 enum Part {
     THROUGHPUT(Store.values()),
     GROWTH(Store.values()),
-    HANDOVER(Store.REDIS),
-    /** Must run last, because it leaves its leases in the stores. */
-    LEASES(Store.values());
+    HANDOVER(Store.REDIS);
 
     private final Set<Store> stores;
 

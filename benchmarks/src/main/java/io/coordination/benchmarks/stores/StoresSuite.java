@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.stores;
 
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.GoalTable;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import java.time.Duration;
 import java.util.List;
@@ -29,15 +29,15 @@ public final class StoresSuite {
                 "The subjects are interleaved in each round. Each time covers one whole call, which"
                         + " acquires and releases the lock.",
                 "A failed call counts in the times, but not in the rate."));
-        GoalTable goals = new GoalTable();
+        RatioTable ratios = new RatioTable();
         try (Servers servers = new Servers()) {
             for (Part part : selection.parts()) {
                 long start = System.nanoTime();
-                measurement(part, servers).addTo(page, goals);
+                measurement(part, servers).addTo(page, ratios);
                 System.out.println(part + " took " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start) + " s");
             }
         }
-        goals.addTo(page);
+        ratios.addTo(page);
         return page;
     }
 
@@ -46,7 +46,6 @@ public final class StoresSuite {
             case THROUGHPUT -> new Throughput(servers, selection.stores(), schedule);
             case GROWTH -> new ThreadScalingMeasurement(servers, selection.stores(), schedule);
             case HANDOVER -> new HandOverCost(servers, schedule);
-            case LEASES -> new HeldLeasesMeasurement(servers, selection.stores(), schedule.iteration());
         };
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.GoalTable;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ final class ThreadScalingMeasurement implements Measurement {
     }
 
     @Override
-    public void addTo(ResultPage page, GoalTable goals) throws Exception {
+    public void addTo(ResultPage page, RatioTable ratios) throws Exception {
         try (Instances instances = new Instances()) {
             Map<String, Load> loads = new LinkedHashMap<>();
             for (Store store : stores) {

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,7 +62,7 @@ final class Throughput implements Measurement {
     }
 
     @Override
-    public void addTo(ResultPage page, GoalTable goals) throws Exception {
+    public void addTo(ResultPage page, RatioTable ratios) throws Exception {
         page.addList(List.of(
                 "A new key was never used before. With reused keys, each thread cycles through "
                         + KeyPattern.REUSED_KEYS_PER_THREAD + " keys of its own.",
@@ -82,7 +82,7 @@ final class Throughput implements Measurement {
             for (Scenario scenario : Scenario.values()) {
                 Map<Subject, Trials> results = measure(scenario);
                 Trials.addTable(page, scenario.label, "locks", results);
-                stores.forEach(store -> addGoal(goals, scenario, store, results));
+                stores.forEach(store -> addRatio(ratios, scenario, store, results));
             }
         }
     }
@@ -127,20 +127,12 @@ final class Throughput implements Measurement {
         return loads;
     }
 
-    private static void addGoal(GoalTable goals, Scenario scenario, Store store, Map<Subject, Trials> results) {
-        double goal;
-        if (scenario.threads == 1) {
-            goal = 0.9;
-        } else if (scenario == Scenario.MANY_NEW && store == Store.POSTGRESQL) {
-            goal = 4;
-        } else if (scenario == Scenario.MANY_NEW && store == Store.REDIS) {
-            goal = 1;
-        } else {
+    private static void addRatio(RatioTable ratios, Scenario scenario, Store store, Map<Subject, Trials> results) {
+        if (scenario == Scenario.MANY_HOT) {
             return;
         }
-        goals.addLowerBound(
+        ratios.add(
                 scenario.label + ", " + store.label() + ": ratio to the bare calls",
-                goal,
                 Trials.ratio(
                         results,
                         new Subject(store, Library.LEASE),

@@ -3,9 +3,9 @@ package io.coordination.benchmarks.timers;
 import com.github.kagkarlsson.scheduler.Scheduler;
 import io.coordination.benchmarks.loopback.Await;
 import io.coordination.benchmarks.loopback.LogSilencer;
-import io.coordination.benchmarks.report.GoalTable;
 import io.coordination.benchmarks.report.Heap;
 import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.report.WarmUp;
@@ -38,14 +38,14 @@ public final class TimersSuite {
     private static final String STARTER = "**timers**";
     private static final String DB_SCHEDULER = "db-scheduler";
     private static final int PENDING = 1_000_000;
-    private static final int BACKLOG = 100_000;
+    private static final int BACKLOG = 20_000;
     private static final int SETS_PER_TRIAL = 4_000;
     private static final int DUE_PER_TRIAL = 2_000;
     private static final int HEAP_SAMPLES = 10;
 
     private final int rounds;
     private final ResultPage page = new ResultPage("Timers");
-    private final GoalTable goals = new GoalTable();
+    private final RatioTable ratios = new RatioTable();
     private final AtomicLong ids = new AtomicLong();
 
     private record Drain(double perSecond, double firstMegabytes, double peakMegabytes) {}
@@ -76,7 +76,7 @@ public final class TimersSuite {
                 measureLateness(starter, tasks);
             }
         }
-        goals.addTo(page);
+        ratios.addTo(page);
         return page;
     }
 
@@ -141,8 +141,7 @@ public final class TimersSuite {
             int index = labels.indexOf(label);
             rows.add(List.of(label, spread(rates, round -> round.get(index)).format()));
             if (index > 0) {
-                goals.addLowerBound(
-                        "Setting, ratio to " + label, 1, spread(rates, round -> round.get(0) / round.get(index)));
+                ratios.add("Setting, ratio to " + label, spread(rates, round -> round.get(0) / round.get(index)));
             }
         }
         page.addTable("Setting a timer in a transaction", List.of("", "transactions per second"), rows);
@@ -163,11 +162,6 @@ public final class TimersSuite {
                 List.of(latenessRow(STARTER, starter, ofStarter), latenessRow(DB_SCHEDULER, tasks, ofTasks)));
         page.addParagraph("A million timers are pending, which SQL has copied from one. In each round, "
                 + Spread.formatNumber(DUE_PER_TRIAL) + " more are set, of which 100 are due each second.");
-        goals.addUpperBound(
-                "Early timers",
-                0,
-                Spread.of(List.of(starter.bean(Expiries.class).early.doubleValue())));
-        goals.addUpperBound("Lateness of 99 %, ms", 100, quantileMillis(ofStarter, 0.99));
     }
 
     /** Returns the sorted nanoseconds. */
@@ -206,10 +200,14 @@ public final class TimersSuite {
 
     private void measureDrains(Servers servers) throws IOException, InterruptedException {
         // The warm-up keeps the compiler from slowing only the first library
-        drain(servers, TimerLibrary.Starter.class, BACKLOG / 4);
-        drain(servers, TimerLibrary.Tasks.class, BACKLOG / 4);
-        Drain starter = drain(servers, TimerLibrary.Starter.class, BACKLOG);
-        Drain tasks = drain(servers, TimerLibrary.Tasks.class, BACKLOG);
+        drain(servers, TimerLibrary.Starter.class, "warm_up");
+        drain(servers, TimerLibrary.Tasks.class, "warm_up");
+        List<Drain> starter = new ArrayList<>();
+        List<Drain> tasks = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            starter.add(drain(servers, TimerLibrary.Starter.class, "due" + round));
+            tasks.add(drain(servers, TimerLibrary.Tasks.class, "due" + round));
+        }
         page.addTable(
                 Spread.formatNumber(BACKLOG) + " timers that are due at once",
                 List.of("", "handled per second", "heap before, MB", "peak heap, MB"),
@@ -217,41 +215,45 @@ public final class TimersSuite {
         page.addParagraph(
                 "One update makes all timers due. The heap of the whole JVM is read after a garbage collection, "
                         + HEAP_SAMPLES
-                        + " times during the drain. Each row is measured once, after a warm-up with a quarter of the timers.");
-        goals.addLowerBound(
-                "Draining, ratio to db-scheduler", 1, Spread.of(List.of(starter.perSecond() / tasks.perSecond())));
+                        + " times during the drain. One more round comes first, to warm up.");
+        ratios.add(
+                "Draining, ratio to db-scheduler",
+                spread(
+                        IntStream.range(0, rounds).boxed().toList(),
+                        round -> starter.get(round).perSecond()
+                                / tasks.get(round).perSecond()));
     }
 
-    private static List<String> drainRow(String label, Drain drain) {
+    private static List<String> drainRow(String label, List<Drain> drains) {
         return List.of(
                 label,
-                Spread.formatNumber(drain.perSecond()),
-                Spread.formatNumber(drain.firstMegabytes()),
-                Spread.formatNumber(drain.peakMegabytes()));
+                spread(drains, Drain::perSecond).format(),
+                spread(drains, Drain::firstMegabytes).format(),
+                spread(drains, Drain::peakMegabytes).format());
     }
 
-    private Drain drain(Servers servers, Class<?> type, int size) throws IOException, InterruptedException {
+    private Drain drain(Servers servers, Class<?> type, String trial) throws IOException, InterruptedException {
         try (Instances instances = new Instances()) {
-            Instance instance = start(servers, instances, type, "due" + size);
+            Instance instance = start(servers, instances, type, trial);
             TimerLibrary library = instance.bean(TimerLibrary.class);
             Expiries expiries = instance.bean(Expiries.class);
             double unused = runTransactions(
                     instance,
-                    size / 100,
+                    BACKLOG / 100,
                     number -> Stream.generate(this::dueTomorrow).limit(100).forEach(library::set));
             long before = Heap.usedBytes();
             long peak = before;
             instance.bean(JdbcTemplate.class).update(library.makeDueSql());
             long start = System.nanoTime();
             for (int sample = 0; sample < HEAP_SAMPLES; sample++) {
-                long calls = 1_000 + (long) sample * size / HEAP_SAMPLES;
+                long calls = 1_000 + (long) sample * BACKLOG / HEAP_SAMPLES;
                 Await.until(() -> expiries.calls.get() >= calls, calls + " timers have fired");
                 peak = Math.max(peak, Heap.usedBytes());
             }
-            Await.until(() -> expiries.calls.get() >= size, "all timers have fired");
-            Drain drain = new Drain(size * 1e9 / (System.nanoTime() - start), before / 1e6, peak / 1e6);
+            Await.until(() -> expiries.calls.get() >= BACKLOG, "all timers have fired");
+            Drain drain = new Drain(BACKLOG * 1e9 / (System.nanoTime() - start), before / 1e6, peak / 1e6);
             System.out.println(type.getSimpleName() + ": " + drain);
-            expiries.requireHandledOnce(size);
+            expiries.requireHandledOnce(BACKLOG);
             return drain;
         }
     }

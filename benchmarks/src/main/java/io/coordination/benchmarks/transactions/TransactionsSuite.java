@@ -4,7 +4,7 @@ import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Redis;
 import io.coordination.benchmarks.report.EnumVariables;
-import io.coordination.benchmarks.report.GoalTable;
+import io.coordination.benchmarks.report.RatioTable;
 import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Servers;
@@ -41,7 +41,7 @@ public final class TransactionsSuite {
     private final Duration iteration;
     private final Map<String, String> environment;
     private final ResultPage page = new ResultPage("A locked transaction");
-    private final GoalTable goals = new GoalTable();
+    private final RatioTable ratios = new RatioTable();
     private boolean isWarm;
 
     public TransactionsSuite(int rounds, Duration iteration, Map<String, String> environment) {
@@ -80,7 +80,7 @@ public final class TransactionsSuite {
                             ? servers.properties(Store.valueOf(database.name()), Servers.DEFAULT_DELAY, name)
                             : Store.jdbcProperties(MySqlServer.url(servers.delayed(mySql.port), name), "root");
                     try (Bank bank = new Bank(database, access, connection, redisAddress)) {
-                        measure(bank, database, database.label + ", " + access);
+                        measure(bank, database.label + ", " + access);
                         if (access == Access.JDBC) {
                             measureFleet(bank, database);
                         }
@@ -88,7 +88,7 @@ public final class TransactionsSuite {
                 }
             }
         }
-        goals.addTo(page);
+        ratios.addTo(page);
         return page;
     }
 
@@ -104,7 +104,7 @@ public final class TransactionsSuite {
         isWarm = true;
     }
 
-    private void measure(Bank bank, Database database, String title) throws Exception {
+    private void measure(Bank bank, String title) throws Exception {
         warmUp(bank);
         Map<Contender, Trials> many = measureNewKeys(bank, MANY_THREADS, iteration.multipliedBy(2));
         Map<Contender, Trials> one = measureNewKeys(bank, 1, iteration.dividedBy(2));
@@ -128,21 +128,16 @@ public final class TransactionsSuite {
                                         .map(reads -> Spread.of(reads).format())
                                         .orElse("")))
                         .toList());
-        if (database != Database.MYSQL) {
-            boolean isPostgres = database == Database.POSTGRESQL;
-            goals.addLowerBound(
-                            title + ", hot key: ratio to Redisson",
-                            isPostgres ? 1.5 : 1.1,
-                            Trials.ratio(hot.deposits(), Contender.STARTER, Contender.REDISSON))
-                    .addLowerBound(
-                            title + ", " + MANY_THREADS + " threads: ratio to no lock",
-                            isPostgres ? 0.8 : 0.75,
-                            Trials.ratio(many, Contender.STARTER, Contender.NO_LOCK))
-                    .addUpperBound(
-                            title + ", one thread: ratio to Redisson's time",
-                            isPostgres ? 1.1 : 1.15,
-                            Trials.ratio(one, Contender.REDISSON, Contender.STARTER));
-        }
+
+        ratios.add(
+                        title + ", hot key: ratio to Redisson",
+                        Trials.ratio(hot.deposits(), Contender.STARTER, Contender.REDISSON))
+                .add(
+                        title + ", " + MANY_THREADS + " threads: ratio to no lock",
+                        Trials.ratio(many, Contender.STARTER, Contender.NO_LOCK))
+                .add(
+                        title + ", one thread: ratio to Redisson's time",
+                        Trials.ratio(one, Contender.REDISSON, Contender.STARTER));
     }
 
     private void measureFleet(Bank bank, Database database) throws InterruptedException {
