@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * A walk (a seeded random simulation) of scheduled jobs. It runs the production {@code job} package on several
  * simulated instances with random faults, on one thread. Once the faults end, no tick (scheduled execution) may remain
  * unprocessed.
+ *
+ * <p>In the simulated year, an instance reads all its jobs once a day instead of every five minutes; {@code
+ * -Dwalk.refresh=true} runs it unchanged, which takes longer.
  */
 final class JobWalk {
 

@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
  * A walk (a seeded random simulation) of durable operations on three instances that are killed, paused and
  * disconnected. When the faults stop, each step must be kept, undone or stuck. An operator then retries the stuck
  * steps, after which no row may remain. The history is fully determined by its seed.
+ *
+ * <p>Each task has a thread, and {@code VirtualTimeScheduler} lets one run at a time. {@code SimulatedInstance} moves
+ * each blocking wait of that code into virtual time, so add a new wait there. Otherwise the walk fails with "a task is
+ * blocked outside of virtual time". In its trace, {@code o1/0a/02} is owner, attempt and step, and {@code s7} is a
+ * call. It does not cover savepoints, asynchronous bodies, keys or several locks.
  */
 final class JournalWalk {
 

@@ -10,7 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Explores every state within narrow bounds. {@code scripts/simulate --explore} uses wider bounds. */
+/**
+ * Explores every state within narrow bounds. {@code scripts/simulate --explore} uses wider bounds.
+ *
+ * <p>It has three voters and two requesters, and does not cover repeated restarts, many requests or different clocks.
+ */
 class ExploreTests {
 
     private static final ExplorationBounds NO_TICKS = new ExplorationBounds(1, 1, 0, 2, 0, Recovery.Mode.WAIT);

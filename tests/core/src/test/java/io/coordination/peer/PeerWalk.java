@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * peers: requests, releases, renewals, crashes with loss of state, and messages that are reordered, duplicated, delayed
  * or lost. The seed determines the entire walk. A tick is one millisecond, and leases last only two or three ticks, so
  * that all kinds of events overlap.
+ *
+ * <p>In a peer trace, {@code b/2} is the second process of the instance {@code b}. Read from the end: find the grants
+ * of both holders, then the first voter whose vote both holders counted.
  */
 final class PeerWalk {
 

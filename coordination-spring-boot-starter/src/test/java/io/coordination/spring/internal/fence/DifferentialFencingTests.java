@@ -25,7 +25,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
-/** Runs generated programs under a plain lock and under a fenced one, and then beside a second holder. */
+/**
+ * Runs generated programs under a plain lock and under a fenced one, and then beside a second holder.
+ *
+ * <p>{@code -Dprograms=300} runs more.
+ */
 @Tag("system")
 class DifferentialFencingTests {
 

@@ -39,6 +39,8 @@ import org.springframework.transaction.annotation.Transactional;
  * Interleaves random reads, changes and locks of two persistence contexts. Each change adds to what it has read, so
  * after each commit the rows must equal the sums of all committed changes. A request locks each row that it writes, but
  * may have changed it before. A commit may be refused only after a conflict.
+ *
+ * <p>{@code -Dhistories=600} runs more seeds.
  */
 @Tag("system")
 class RandomHistoryTests {

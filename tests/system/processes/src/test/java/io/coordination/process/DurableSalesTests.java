@@ -14,6 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Processes sell tickets against a payment service, while they are killed, paused and cut off from the database.
+ *
+ * <p>Each charge must end with a ticket or a refund, no ticket may be refunded or sold twice, and the next holder of a
+ * lock must find no half-done sale. After a kill, the same check must find charges that have neither. {@code
+ * scripts/soak tickets} injects 200 faults; {@code SOAK_FAULTS} sets another number, and {@code SOAK_SEED} repeats
+ * them. A failed test keeps its database, in the temporary directory that its output names.
  */
 @EnabledOnOs(OS.LINUX)
 class DurableSalesTests {

@@ -14,6 +14,10 @@ import org.junit.jupiter.api.condition.OS;
 /**
  * Runs three processes under load and faults. Afterwards, their reported events, the messages that they handled, and
  * the writes that the database accepted must be consistent.
+ *
+ * <p>{@code UncoordinatedTests} shows that these checks can fail. Logs are in its module's {@code target/processes}.
+ * {@code SOAK_SEED} repeats the faults of a soak run, but not its timing. The processes start from a class data archive
+ * in {@code target/class-data}, which is created again when the class path changes.
  */
 @EnabledOnOs(OS.LINUX)
 class ProcessTests {

@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Tag;
  * Tests for durable operations under faults, as far as they depend on transactions, threads or Spring. The
  * simulations cover the rest, and {@code JdbcJournalContractTests} covers the SQL. The cases are nested in one class, so
  * that they share their applications, which are closed at the end.
+ *
+ * <p>A pause also moves the instance's clock and its leases by a minute, so that tests do not wait for a lease.
  */
 @Tag("servers")
 @Tag("integration")
