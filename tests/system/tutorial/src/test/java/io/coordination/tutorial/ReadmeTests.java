@@ -1,0 +1,108 @@
+package io.coordination.tutorial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.test.network.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the four steps of the README, with its own code, configuration and commands. */
+class ReadmeTests {
+
+    private static final String APPLICATION = """
+        package shop;
+
+        import io.coordination.annotation.*;
+        import java.util.UUID;
+        import java.util.concurrent.Semaphore;
+        import org.springframework.transaction.annotation.Transactional;
+        import org.springframework.web.bind.annotation.*;
+
+        @org.springframework.boot.autoconfigure.SpringBootApplication
+        public class ShopApplication {
+            public static void main(String[] args) {
+                org.springframework.boot.SpringApplication.run(ShopApplication.class, args);
+            }
+        }
+
+        record Receipt() {}
+
+        class Remote {
+            void ship(long id) { new Semaphore(0).acquireUninterruptibly(); }
+            Receipt charge(long id, UUID payment) { throw new IllegalStateException("declined"); }
+            void refund(UUID payment) { System.out.println("Refunded " + payment); }
+        }
+
+        @RestController
+        record Requests(Checkout checkout) {
+            @GetMapping("/ship") void ship() { checkout.ship(17); }
+            @GetMapping("/charge") void charge(@RequestParam UUID payment) { checkout.charge(17, payment); }
+        }
+
+        @org.springframework.stereotype.Service
+        class Checkout {
+            final Remote orders = new Remote();
+            final Remote payments = orders;
+            METHODS
+        }
+        """;
+
+    @Test
+    void firstStepNamesTheStarterOfThisBuild() throws IOException {
+        String version = block("xml").replaceFirst("(?s).*<version>(.*)</version>.*", "<version>$1</version>");
+
+        assertThat(Files.readString(Path.of("pom.xml")))
+                .contains(version)
+                .containsIgnoringWhitespaces(block("xml").replace(version, ""));
+    }
+
+    @Test
+    void codeAndConfigurationGiveTheShownOutput(@TempDir Path folder) throws Exception {
+        Project project = new Project(
+                folder, Map.of(8080, new Ports(ProcessHandle.current().pid()).next()));
+        project.build(new Step(
+                List.of(
+                        new Step.Change(
+                                false,
+                                "src/main/java/shop/ShopApplication.java",
+                                APPLICATION.replace("METHODS", block("java"))),
+                        new Step.Change(false, "src/main/resources/application.yml", block("yaml"))),
+                List.of()));
+        Program shop = project.startShop("readme", "--server.port=8080");
+        try {
+            shop.awaitOutput("Started ShopApplication");
+            UUID payment = UUID.randomUUID();
+            project.startShell("curl localhost:8080/charge?payment=" + payment).awaitExit();
+            shop.awaitOutput("Refunded " + payment);
+
+            project.startShell("for i in 1 2 3 4 5; do curl localhost:8080/ship & done")
+                    .awaitExit();
+
+            assertThat(Pattern.compile("\\$ (.*)\n(.*\n)")
+                            .matcher(block("console"))
+                            .results())
+                    .hasSize(2)
+                    .allSatisfy(command -> await().atMost(Program.TIMEOUT)
+                            .until(() -> project.startShell(command.group(1)).awaitExit(), command.group(2)::equals));
+            assertThat(project.startShell("curl localhost:8080/actuator/{health,coordinationpage}")
+                            .awaitExit())
+                    .contains("\"UP\"", "order 17");
+        } finally {
+            shop.kill();
+        }
+    }
+
+    private static String block(String language) throws IOException {
+        return Files.readString(Path.of("../../../README.md"))
+                .split("```" + language + "\n", 2)[1]
+                .split("```", 2)[0];
+    }
+}
