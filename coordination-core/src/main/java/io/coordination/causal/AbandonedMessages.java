@@ -9,6 +9,7 @@ import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 
 /**
  * Sends the messages that other processes have left in the outbox. Each process holds a lock while it runs, and a
@@ -41,6 +41,7 @@ final class AbandonedMessages {
     private final Outbox outbox;
     private final DistributedLockManager locks;
     private final SerialTask scanTask;
+    private final Outage outage = new Outage("The scan of the outbox", "database", log);
     private final Set<Inbox> inboxes = ConcurrentHashMap.newKeySet();
 
     /** The lease on this process's own lock. */
@@ -104,6 +105,7 @@ final class AbandonedMessages {
             }
             previousOldest = oldest;
             cleanUpInboxes();
+            outage.onSuccess();
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         } catch (LockNotAcquiredException unavailable) {
@@ -113,8 +115,9 @@ final class AbandonedMessages {
             boolean isStopping = isClosed
                     || failure.getCause() instanceof NotConfirmedException
                     || failure.getCause() instanceof MessageRefusedException;
-            log.atLevel(isStopping ? Level.DEBUG : Level.WARN)
-                    .log("Could not scan the outbox for messages of terminated instances: {}", failure.toString());
+            if (!isStopping) {
+                outage.onFailure(failure, messages.time.nanos());
+            }
         }
         if (isClosed) {
             releaseOwnLease();

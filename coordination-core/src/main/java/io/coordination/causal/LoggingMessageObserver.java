@@ -1,6 +1,7 @@
 package io.coordination.causal;
 
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.FailureLog;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -9,6 +10,8 @@ import org.slf4j.event.Level;
 final class LoggingMessageObserver implements MessageObserver {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
+
+    private final FailureLog failures = new FailureLog(log);
 
     @Override
     public void published(String topic, MessageId id, int bytes) {
@@ -36,22 +39,24 @@ final class LoggingMessageObserver implements MessageObserver {
 
     @Override
     public void failed(String subscriber, MessageId id, int attempt, Duration duration, Throwable cause) {
-        log.warn("{} failed to handle {} (attempt {}, after {})", subscriber, id, attempt, duration, cause);
+        failures.at(Level.WARN, "Failures of the listener " + subscriber, cause).log(
+                "{} failed to handle {} (attempt {}, after {})", subscriber, id, attempt, duration);
     }
 
     @Override
     public void deadLetter(DeadLetter letter) {
         String reason = letter.attempts() == 0
                 ? "its payload cannot be read as the type that the subscriber declared"
-                : "its handler failed " + letter.attempts() + " times";
-        log.error(
-                "{} has given up on {} of topic {}: {}. Later messages are still handled."
-                        + " Fix the cause, and redeliver the dead letter if it is still needed.",
-                letter.subscriber(),
-                letter.id(),
-                letter.topic(),
-                reason,
-                letter.cause());
+                : "its handler failed " + letter.attempts() + " times, last with " + letter.cause();
+        failures.at(Level.ERROR, "Dead letters of the listener " + letter.subscriber(), letter.cause())
+                .setCause(letter.attempts() == 0 ? letter.cause() : null)
+                .log(
+                        "{} has given up on {} of topic {}: {}. Later messages are still handled."
+                                + " Fix the cause, and redeliver the dead letter if it is still needed.",
+                        letter.subscriber(),
+                        letter.id(),
+                        letter.topic(),
+                        reason);
     }
 
     @Override

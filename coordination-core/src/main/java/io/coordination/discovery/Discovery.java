@@ -8,6 +8,7 @@ import io.coordination.channel.Member;
 import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
+import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
@@ -22,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 
 /**
  * Keeps this process registered, and reports the other processes to its channel. A process registers before it reads
@@ -59,6 +59,8 @@ public final class Discovery implements AutoCloseable {
     private final Executor workers;
     private final PeerChannel channel;
     private final Stepper stepper;
+    private final TimeSource time;
+    private final Outage outage = new Outage("The discovery of instances", "store", log);
     private volatile @Nullable String problem;
 
     // Accessed only during a store call
@@ -109,6 +111,7 @@ public final class Discovery implements AutoCloseable {
         this.directTransport = directTransport;
         this.security = security;
         this.workers = workers;
+        this.time = time;
         roster = new Roster(self);
         stepper = new Stepper(time, scheduler, this::startDueCall);
         transport = new StoreTransport(directTransport, mailbox, this::onRefused, time, scheduler, workers);
@@ -257,7 +260,8 @@ public final class Discovery implements AutoCloseable {
         roster.update(registry.list(), contacts().ownDetails);
         channel.discovered(contacts().resolve(roster.others()));
         String exclusionReason = roster.exclusionReason();
-        if (exclusionReason == null && problem != null) {
+        outage.onSuccess();
+        if (exclusionReason == null && !wasParticipating) {
             log.info("This instance can discover the other instances again.");
         }
         problem = exclusionReason == null
@@ -280,9 +284,9 @@ public final class Discovery implements AutoCloseable {
     }
 
     private void onStoreFailure(RuntimeException failure) {
-        boolean isFirstFailure = problem == null;
+
         problem = "This instance cannot discover new instances until the store is available again."
                 + " Its direct links keep working. " + failure;
-        log.atLevel(isFirstFailure ? Level.WARN : Level.DEBUG).log("{}", problem);
+        outage.onFailure(failure, time.nanos());
     }
 }

@@ -11,6 +11,7 @@ import io.coordination.causal.internal.PayloadReader;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.RunningListener;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.FailureLog;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler.Scheduled;
 import io.coordination.work.internal.Headers;
@@ -34,6 +35,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /** Delivers messages from the log to one subscriber, and reports the outcomes. Thread-safe. */
 final class ListenerInvoker<T> {
@@ -59,6 +61,7 @@ final class ListenerInvoker<T> {
     private final BiConsumer<String, Throwable> causeRecorder;
     private final Set<RunningBody> runningHandlers = ConcurrentHashMap.newKeySet();
     private final WarningLimit warning = new WarningLimit();
+    private final FailureLog failures = new FailureLog(log);
 
     /**
      * @param topicTypes the payload types of all subscribers of the topic
@@ -220,7 +223,8 @@ final class ListenerInvoker<T> {
     /** Reports a failed attempt, and returns whether any attempts remain. */
     boolean reportFailure(LogEntry entry, int attempt, long startNanos, Throwable cause) {
         Duration duration = elapsedSince(startNanos);
-        log.warn("{} failed to handle {} (attempt {}, after {})", name.name(), entry.id(), attempt, duration, cause);
+        failures.at(Level.WARN, "Failures of the listener " + name.name(), cause).log(
+                "{} failed to handle {} (attempt {}, after {})", name.name(), entry.id(), attempt, duration);
         context.observers().tell(observer -> observer.failed(name.name(), entry.id(), attempt, duration, cause));
         return attempt < subscriber.options().attempts();
     }
@@ -258,14 +262,17 @@ final class ListenerInvoker<T> {
         if (!store.test(stored)) {
             return false;
         }
-        log.error(
-                "{} has given up on {} of topic {}: {}. It is stored as a dead letter, and later"
-                        + " messages are still handled. Fix the cause, then redeliver or discard it.",
-                name.name(),
-                entry.id(),
-                name.topic(),
-                attempts == 0 ? "its payload or its key cannot be read" : "its handler failed " + attempts + " times",
-                cause);
+        failures.at(Level.ERROR, "Dead letters of the listener " + name.name(), cause)
+                .setCause(attempts == 0 ? cause : null)
+                .log(
+                        "{} has given up on {} of topic {}: {}. It is stored as a dead letter, and later"
+                                + " messages are still handled. Fix the cause, then redeliver or discard it.",
+                        name.name(),
+                        entry.id(),
+                        name.topic(),
+                        attempts == 0
+                                ? "its payload or its key cannot be read"
+                                : "its handler failed " + attempts + " times, last with " + cause);
         DeadLetter letter = new DeadLetter(
                 name.name(), name.topic(), entry.id(), entry.payload(), attempts, cause, entry.headers());
         context.observers().tell(observer -> observer.deadLetter(letter));

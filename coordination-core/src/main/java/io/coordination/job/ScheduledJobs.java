@@ -47,8 +47,8 @@ public interface ScheduledJobs {
     Map<String, List<JobRun>> histories(Collection<String> jobs);
 
     /**
-     * Requests one run on this instance outside the schedules, and returns immediately. The run starts when no other
-     * run is in progress and the scheduler has a free thread. Requests made before it starts are coalesced. A
+     * Requests one run on this instance outside the schedules, and returns immediately. <b>During a run, this queues
+     * another one.</b> Requests made before it starts are coalesced. A
      * {@code @LeaderOnly} job runs only if this instance is the leader.
      *
      * @throws IllegalArgumentException if this instance has no job with this name

@@ -103,10 +103,11 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
          * would otherwise still be held after that owner's lease in the journal has expired.
          */
         @Override
+        @SuppressWarnings("ReferenceEquality") // an equal duration was chosen on purpose
         public LockOptions lockOptions(LockOptions configured) {
             Duration lease = components.context().settings().lease();
             boolean isDefault = configured.renew()
-                    && configured.lease().equals(LockOptions.defaults().lease());
+                    && configured.lease() == LockOptions.defaults().lease();
             return isDefault && lease.compareTo(configured.lease()) < 0 ? configured.withLease(lease) : configured;
         }
     }

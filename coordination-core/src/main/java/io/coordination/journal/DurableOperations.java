@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -140,12 +141,22 @@ public final class DurableOperations implements AutoCloseable {
      * method queries the database.
      */
     public List<StuckOperation> stuck(int maxResults) {
+        return stuck(maxResults, (operation, arguments) -> operation);
+    }
+
+    /**
+     * Like {@link #stuck(int)}, with the arguments as text. They may be sensitive.
+     *
+     * @hidden
+     */
+    @Internal
+    public <T> List<T> stuck(int maxResults, BiFunction<StuckOperation, String, T> mapper) {
         return !isInUse()
                 ? List.of()
                 : components.journal().stuck(maxResults).stream()
                         .map(root -> findStuck(Intent.attemptIdOf(root)))
                         .filter(Objects::nonNull)
-                        .map(StuckOperation::of)
+                        .map(attempt -> mapper.apply(StuckOperation.of(attempt), attempt.describeArguments()))
                         .toList();
     }
 

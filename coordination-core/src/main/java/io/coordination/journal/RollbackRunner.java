@@ -9,6 +9,7 @@ import io.coordination.operation.RollbackContext;
 import io.coordination.operation.RollbackReport;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.FailureLog;
 import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.IncompatibleValueException;
 import io.coordination.work.internal.WorkContext;
@@ -23,9 +24,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /** Runs the rollbacks of stored steps, using the arguments and results stored in the journal. */
-record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry definitions) {
+record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry definitions, FailureLog failures) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
@@ -116,7 +118,8 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
                     }));
         } catch (Exception | Error thrown) {
             failure = thrown;
-            log.error("The rollback of {} failed on try {}", intent.operationId(), tries, thrown);
+            failures.at(Level.ERROR, "Failed rollbacks of " + intent.name(), thrown).log(
+                    "The rollback of {} failed on try {}", intent.operationId(), tries);
         } finally {
             watchdog.close();
         }

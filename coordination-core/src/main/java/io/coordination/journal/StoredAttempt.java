@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,8 @@ record StoredAttempt(List<StoredStep> steps) {
 
     /** After this many consecutive rollbacks that reported no outcome, only an operator can trigger another retry. */
     static final int MAX_CRASHES = 5;
+
+    private static final int MAX_DESCRIBED_STEPS = 20;
 
     /** The outcome for a call whose operation id is held by an existing step. */
     enum DuplicateOutcome {
@@ -65,6 +68,15 @@ record StoredAttempt(List<StoredStep> steps) {
 
     boolean hasCrashedTooOften() {
         return root().progress().crashes() >= MAX_CRASHES;
+    }
+
+    /** Returns one line for each of the first steps to undo, with its name and its arguments. */
+    String describeArguments() {
+        return stepsToUndo().stream()
+                .limit(MAX_DESCRIBED_STEPS)
+                .map(step -> step.intent().name() + " "
+                        + StoredValues.parse(step.intent().arguments()).toDisplayText())
+                .collect(Collectors.joining("\n"));
     }
 
     /** Returns the steps that must be rolled back if the attempt does not succeed, in reverse order. */

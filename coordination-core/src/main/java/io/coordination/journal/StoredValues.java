@@ -5,6 +5,8 @@ import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.Utf8;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,9 @@ record StoredValues(String json, Headers headers) {
     /** This header is present if the array is only there for release 0.3. */
     private static final String NO_VALUES = Headers.OWN_PREFIX + "empty";
 
+    private static final int MAX_DISPLAYED = 1_000;
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|.)");
+
     static StoredValues parse(String text) {
         int separator = text.endsWith("]") ? -1 : text.lastIndexOf('\n');
         if (separator < 0) {
@@ -45,6 +50,16 @@ record StoredValues(String json, Headers headers) {
         return json.isEmpty()
                 ? "[null]\n" + headers.withOptional(Map.of(NO_VALUES, "")).toBase64()
                 : json + "\n" + headers.toBase64();
+    }
+
+    /** Returns the beginning of the JSON, in which letters outside ASCII are readable. */
+    String toDisplayText() {
+        String text = ESCAPE.matcher(json).replaceAll(escape -> {
+            int code = escape.group(1) == null ? 0 : HexFormat.fromHexDigits(escape.group(1));
+            return Matcher.quoteReplacement(
+                    Character.isLetterOrDigit(code) ? Character.toString(code) : escape.group());
+        });
+        return text.length() <= MAX_DISPLAYED ? text : text.substring(0, MAX_DISPLAYED) + "…";
     }
 
     /** Returns a copy with a header, unless its value is empty. */

@@ -6,6 +6,7 @@ import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.FailureLog;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * Takes over and rolls back open attempts (executions of a durable operation) on the calling thread: acquires their
@@ -48,7 +50,7 @@ final class Takeover {
     Takeover(JournalContext context, Owner owner, DefinitionRegistry definitions) {
         this.context = context;
         this.owner = owner;
-        this.rollbackRunner = new RollbackRunner(context, owner, definitions);
+        this.rollbackRunner = new RollbackRunner(context, owner, definitions, new FailureLog(log));
     }
 
     static DurableOperationException unfinishedError(String subject, String operationId, String problem) {
@@ -261,7 +263,13 @@ final class Takeover {
 
     private Outcome reportStuck(StoredAttempt attempt, Progress observed, Progress next) {
         if (context.journal().get().replace(attempt.root().id(), observed, next)) {
-            log.warn("The operation {} is stuck. {}", attempt.root().intent().operationId(), next.problem());
+            // An exception follows the colon, and has its own entry
+            boolean isKnown = observed.problem().startsWith(next.problem().split(":", 2)[0]);
+            log.atLevel(isKnown ? Level.DEBUG : Level.WARN)
+                    .log(
+                            "The operation {} is stuck. {}",
+                            attempt.root().intent().operationId(),
+                            next.problem());
         }
         return new StillOpen(next.problem());
     }

@@ -26,6 +26,7 @@ final class EffectRunner {
     private final LeaseStore store;
     private final Observers<LockObserver> observers;
     private final LockCounters counters;
+    private final TimeSource time;
     private final WarningRateLimiter riskWarnings;
     private final WarningRateLimiter deadlockWarnings;
     private final Function<Resource, Stripe> stripeResolver;
@@ -39,6 +40,7 @@ final class EffectRunner {
         this.riskWarnings = new WarningRateLimiter(time);
         this.deadlockWarnings = new WarningRateLimiter(time);
         this.store = store;
+        this.time = time;
         this.observers = new Observers<>(observers);
         this.counters = counters;
         this.stripeResolver = stripeResolver;
@@ -183,14 +185,16 @@ final class EffectRunner {
 
     private void reportAtRisk(Grant grant, @Nullable Throwable cause) {
         String bottleneck = store.bottleneck();
-        log.atLevel(riskWarnings.tryAcquire() ? Level.WARN : Level.DEBUG)
-                .setCause(cause)
+        long now = time.nanos();
+        boolean isNew = now >= grant.nextRiskWarningAt;
+        grant.nextRiskWarningAt = now + grant.holdOptions().lease().toNanos();
+        log.atLevel(isNew && riskWarnings.tryAcquire() ? Level.WARN : Level.DEBUG)
                 .log(
                         "The lease on {} with token {} is at risk: its renewal {}."
                                 + " The renewal is retried until the deadline.{}",
                         grant.waiter.resource,
                         grant.token(),
-                        cause == null ? "got no response" : "failed",
+                        cause == null ? "got no response" : "failed (" + cause + ")",
                         bottleneck == null ? "" : " " + bottleneck);
         observers.tell(observer -> observer.atRisk(grant.waiter.resource, grant.token()));
     }

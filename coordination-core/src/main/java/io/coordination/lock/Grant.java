@@ -19,6 +19,10 @@ final class Grant implements WaitOutcome {
             AtomicIntegerFieldUpdater.newUpdater(Grant.class, "handles");
 
     final Waiter waiter;
+
+    /** Consecutive failures to renew share one warning. */
+    volatile long nextRiskWarningAt = Long.MIN_VALUE;
+
     final StoreLease storeLease;
     final Moment grantedAt;
 

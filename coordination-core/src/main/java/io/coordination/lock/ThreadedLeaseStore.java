@@ -3,6 +3,8 @@ package io.coordination.lock;
 import io.coordination.Internal;
 import io.coordination.lock.CallQueue.Limits;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.Outage;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -73,6 +75,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
                 : new Limits(1, MAX_CONCURRENT_SINGLE_CALLS, MAXIMUM_WAITING, timeout);
         this.callExecutor = Workers.atMost(limits.batches() + 1, limits.batches() + 1, name);
         this.checkExecutor = Workers.atMost(1, 100, name + "-check");
+        Outage outage = new Outage("Locking", "store", SanitizingLogger.named("io.coordination.lock"));
         this.dispatcher = new BatchDispatcher(
                 sender,
                 limits,
@@ -84,11 +87,18 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
                     public void finished(@Nullable Throwable failure) {
                         lastFailure = failure;
                         problem = failure;
+                        if (failure == null) {
+                            outage.onSuccess();
+                        } else {
+                            outage.onFailure(failure, time.nanos());
+                        }
                     }
 
                     @Override
                     public Throwable onTimeout() {
-                        return recordTimeout();
+                        Throwable timedOut = recordTimeout();
+                        outage.onFailure(timedOut, time.nanos());
+                        return timedOut;
                     }
                 });
     }

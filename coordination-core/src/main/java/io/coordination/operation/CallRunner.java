@@ -4,6 +4,8 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.FailureLog;
 import io.coordination.runtime.internal.Futures;
 import io.coordination.time.Scheduler;
 import java.util.Objects;
@@ -27,6 +29,7 @@ final class CallRunner {
     private final StepLock stepLock;
     private final OperationLifecycle lifecycle;
     private final CallingThreadRegistry threads;
+    private final FailureLog failedRollbacks = new FailureLog(SanitizingLogger.named("io.coordination.operation"));
     private final Scheduler scheduler;
     private final Executor workers;
     private final EffectQueue rejectedCalls = new EffectQueue();
@@ -264,7 +267,7 @@ final class CallRunner {
             UserCodeInvocation invocation = new UserCodeInvocation(threads, call);
             Rollback rollback = target.operation.rollback();
             if (rollback != null) {
-                invocation.runRollback(target, rollback, context);
+                invocation.runRollback(target, rollback, context, failedRollbacks);
                 if (invocation.thrown != null) {
                     stepLock.runStep((now, effects) -> {
                         lifecycle.cancelNested(call, now, effects);

@@ -119,7 +119,10 @@ public final class Operation<T extends @Nullable Object> {
         return with(copy -> copy.id = value);
     }
 
-    /** Sets a non-blank key. Operations with the same key never overlap, regardless of the executor's concurrency. */
+    /**
+     * Sets a non-blank key. Operations with the same key never overlap within this executor. Only a lock also excludes
+     * other instances.
+     */
     public Operation<T> withKey(String value) {
         requireValid("The key of an operation", value);
         return with(copy -> copy.key = value);

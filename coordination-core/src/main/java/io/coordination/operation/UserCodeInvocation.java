@@ -6,13 +6,16 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.operation.OperationSurroundings.Scope;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
+import io.coordination.runtime.internal.FailureLog;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** One execution of user code on the calling thread: either the body of an operation or a rollback. */
 final class UserCodeInvocation {
@@ -128,7 +131,7 @@ final class UserCodeInvocation {
     }
 
     /** Runs a rollback. The interrupt that ended the body is suppressed while the rollback runs. */
-    void runRollback(OperationCall<?> target, Rollback declared, RollbackContext context) {
+    void runRollback(OperationCall<?> target, Rollback declared, RollbackContext context, FailureLog failures) {
         Rollback userRollback = target.inCallerContext(declared);
         OperationInterceptor interceptor = target.interceptor;
         Rollback rollback = interceptor == null
@@ -155,7 +158,7 @@ final class UserCodeInvocation {
             if (isVetoed) {
                 log.warn("{}", failure.getMessage());
             } else {
-                log.error("The rollback of {} failed, attempt {}", target, context.attempt(), failure);
+                logFailure(target, context.attempt(), failure, failures);
             }
         } finally {
             close(scope);
@@ -165,6 +168,17 @@ final class UserCodeInvocation {
             call.thread = null;
             threads.enter(previous);
             interruptibleThread.unshield();
+        }
+    }
+
+    private static void logFailure(OperationCall<?> target, int attempt, Throwable failure, FailureLog failures) {
+        boolean isFirst = failures.isFirst(Level.ERROR, "Failed rollbacks of " + target.name(), failure);
+        log.atLevel(isFirst ? Level.ERROR : Level.DEBUG)
+                .setCause(failure)
+                .log("The rollback of {} failed, attempt {}", target, attempt);
+        if (!isFirst && target.interceptor == null && attempt >= target.options.rollbackAttempts()) {
+            // Without a journal, only the log keeps the id
+            log.error("The rollback of {} failed, and is not retried: {}", target, LogText.of(failure.toString()));
         }
     }
 

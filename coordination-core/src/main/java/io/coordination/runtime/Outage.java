@@ -1,15 +1,14 @@
 package io.coordination.runtime;
 
 import io.coordination.Internal;
-import io.coordination.runtime.internal.WarningLimit;
+import io.coordination.runtime.internal.OutageLog;
 import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 
 /**
- * Logs the failures of retried work. Isolated failures are normal, so a single warning is logged only when failures
- * persist. Thread-safe.
+ * Logs the failures of retried work. Isolated failures are normal, so only those that persist count as an outage. Thread-safe.
  *
  * @hidden
  */
@@ -21,8 +20,8 @@ public final class Outage {
     private final String workDescription;
     private final String storeName;
     private final Logger log;
-    private final AtomicLong warnAt = new AtomicLong(Alarm.NEVER);
-    private final WarningLimit warning = new WarningLimit();
+    private final AtomicLong failingSince = new AtomicLong(Alarm.NEVER);
+    private volatile boolean isReported;
 
     /**
      * Creates an instance for work that uses the database.
@@ -41,16 +40,19 @@ public final class Outage {
     }
 
     public void onFailure(Throwable failure, long now) {
-        if (warnAt.accumulateAndGet(now + WARNING_DELAY_NANOS, Math::min) <= now && warning.once()) {
-            log.warn("{} is waiting for the {} and will retry: {}", workDescription, storeName, failure.toString());
+        long waited = now - failingSince.accumulateAndGet(now, Math::min);
+        if (waited >= WARNING_DELAY_NANOS) {
+            isReported = true;
+            OutageLog.OF_PROCESS.onFailure(log, workDescription, storeName, waited, failure.toString());
         }
         log.debug("{} failed to use the {}", workDescription, storeName, failure);
     }
 
     public void onSuccess() {
-        warnAt.set(Alarm.NEVER);
-        if (warning.reset()) {
-            log.info("{} has recovered.", workDescription);
+        failingSince.set(Alarm.NEVER);
+        if (isReported) {
+            isReported = false;
+            OutageLog.OF_PROCESS.onRecovery(log);
         }
     }
 }

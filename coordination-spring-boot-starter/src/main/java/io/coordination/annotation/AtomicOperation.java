@@ -87,7 +87,8 @@ public @interface AtomicOperation {
 
     /**
      * {@return a SpEL expression over the arguments that yields the key; operations with the same key never overlap,
-     * regardless of their names} The value must not be null, blank, a collection or an array.
+     * regardless of their names} <b>A key covers only one instance.</b> Add {@link WithLock} to exclude the others.
+     * The value must not be null, blank, a collection or an array.
      */
     String key() default "";
 

@@ -21,6 +21,9 @@ import org.springframework.core.annotation.AliasFor;
  * acquires the lock, but does not count as a tick. The lease is renewed automatically while the method runs, so its
  * duration does not have to cover the execution time.
  *
+ * <p>With {@code coordination.defaults=v2}, <b>the latest missed tick runs late</b>, so a night job may run at noon
+ * after an outage. {@code catchUp = 0} prevents that.
+ *
  * <p>The lease ends after {@link #maximumHold()}, which defaults to 365 days with {@code coordination.defaults=v2} and
  * to 10 minutes otherwise. The method then keeps running, but its transactions no longer commit.
  *

@@ -10,9 +10,9 @@ import io.coordination.jdbc.internal.notification.NotificationProbe;
 import io.coordination.jdbc.internal.notification.NotificationStatus;
 import io.coordination.jdbc.internal.notification.PostgresMailbox;
 import io.coordination.lock.SharedWakeUps;
+import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
-import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -199,7 +199,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         }
 
         private void run() {
-            WarningLimit warning = new WarningLimit();
+            Outage outage = new Outage("Listening for notifications", "database", log);
             while (!isStopped) {
                 try (Connection connection = listenerDatabase.openConnection();
                         Statement statement = connection.createStatement()) {
@@ -221,18 +221,13 @@ public final class PostgresWakeUps implements AutoCloseable {
                         status.markUnavailable(
                                 "a test notification was lost, as happens behind PgBouncer in transaction mode");
                     }
-                    warning.reset();
+                    outage.onSuccess();
                     probed.complete(true);
                     receive(connection);
                     statement.execute("unlisten *");
                 } catch (SQLException e) {
-                    if (!isStopped && warning.once()) {
-                        log.warn(
-                                "Database notifications are currently unavailable."
-                                        + " Waiters poll for their locks: {}",
-                                e.toString());
-                    }
                     if (!isStopped) {
+                        outage.onFailure(e, System.nanoTime());
                         wakeUps.setReceiving(false);
                         status.onFailure(e);
                     }

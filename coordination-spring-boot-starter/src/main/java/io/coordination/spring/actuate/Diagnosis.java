@@ -7,6 +7,9 @@ import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.internal.fence.FenceWaits;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerState;
@@ -56,6 +59,9 @@ public record Diagnosis(
         this(node, locks, store, peers, operations, messages, coordinator, permits, null, leaderTimeout, List::of);
     }
 
+    private static final Resource PROBE = Resource.named("coordination-health");
+    private static final LockOptions PROBE_OPTIONS =
+            LockOptions.defaults().withLease(Duration.ofSeconds(10)).withWaitAtMost(Duration.ZERO);
     private static final String STORE_ID_PREFIX = "store ";
     private static final String VOTING_ID_PREFIX = "voting ";
 
@@ -154,6 +160,13 @@ public record Diagnosis(
                         unreachableInstances())
                 .flatMap(findings -> findings)
                 .toList();
+    }
+
+    /** Lets an idle instance notice that the store is available again. Does not block. */
+    public void probeUnavailableStore() {
+        if (store != null && store.problem() != null) {
+            var unused = locks.acquireAsync(PROBE, PROBE_OPTIONS).thenAccept(Lease::close);
+        }
     }
 
     private Stream<Finding> unavailableStore() {

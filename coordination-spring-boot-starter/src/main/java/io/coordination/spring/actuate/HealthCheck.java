@@ -2,15 +2,11 @@ package io.coordination.spring.actuate;
 
 import io.coordination.channel.Member;
 import io.coordination.election.InstanceCoordinator;
-import io.coordination.lock.Lease;
-import io.coordination.lock.LockOptions;
-import io.coordination.lock.Resource;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.spring.actuate.Diagnosis.Finding;
 import io.coordination.spring.actuate.Diagnosis.Status;
 import io.coordination.spring.internal.monitoring.DataFilter;
 import io.coordination.spring.internal.monitoring.ReportText;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -29,8 +25,6 @@ final class HealthCheck {
 
     static final String FAILURE_MESSAGE = "The coordination health check failed";
 
-    private static final Resource PROBE = Resource.named("coordination-health");
-    private static final Duration PROBE_LEASE = Duration.ofSeconds(10);
     private static final int MAX_FINDINGS_PER_REMEDY = 3;
 
     /** @param status the code of a Spring Boot health status */
@@ -58,9 +52,11 @@ final class HealthCheck {
         // This call may be the first to detect a store failure, so it must precede the diagnosis
         checkStoreSettings(diagnosis.store(), problems);
         List<Finding> findings = diagnosis.findings(totals);
-        problems.addAll(describe(findings));
-        problems.addAll(describe(diagnosis.workProblems().get()));
+        problems.addAll(describe(findings, filter));
+        // Their causes have passed the filter
+        problems.addAll(describe(diagnosis.workProblems().get(), DataFilter.SHOW));
         addStoreProblem(diagnosis, details);
+        diagnosis.probeUnavailableStore();
         addOperations(diagnosis.operations(), details, problems);
         addMessages(diagnosis.messages(), details);
         addLeaders(diagnosis.coordinator(), details);
@@ -76,7 +72,7 @@ final class HealthCheck {
     }
 
     /** Combines findings with the same remedy into one message. */
-    private List<String> describe(List<Finding> findings) {
+    private static List<String> describe(List<Finding> findings, DataFilter filter) {
         Map<String, List<Finding>> byRemedy = findings.stream()
                 .collect(Collectors.groupingBy(Finding::remedy, LinkedHashMap::new, Collectors.toList()));
         return byRemedy.entrySet().stream()
@@ -102,12 +98,6 @@ final class HealthCheck {
         Throwable problem = store == null ? null : store.problem();
         if (problem != null) {
             details.put("storeProblem", filter.failure(problem));
-            // Without this probe, an idle instance would not notice that the store is available again
-            var unused = diagnosis
-                    .locks()
-                    .acquireAsync(
-                            PROBE, LockOptions.defaults().withLease(PROBE_LEASE).withWaitAtMost(Duration.ZERO))
-                    .thenAccept(Lease::close);
         }
     }
 

@@ -6,6 +6,7 @@ import io.coordination.journal.JournalStatus;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
 import io.coordination.spring.internal.monitoring.DataFilter;
 import io.coordination.spring.internal.monitoring.SharedQuery;
+import io.coordination.spring.internal.monitoring.StuckEntry;
 import io.coordination.time.TimeSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public final class JournalView {
 
     private final DurableOperations operations;
     private final DataFilter filter;
-    private final SharedQuery<List<StuckRow>> stuck;
+    private final SharedQuery<List<StuckEntry>> stuck;
 
     /** @param hideData whether to omit operation ids and exception messages */
     public JournalView(DurableOperations operations, TimeSource time, boolean hideData) {
@@ -37,10 +38,21 @@ public final class JournalView {
      * @hidden
      */
     @Internal
-    public List<StuckRow> queryStuck(int maxRows) {
-        return operations.stuck(maxRows).stream()
-                .map(operation -> filter.apply(StuckRow.of(operation)).shortened())
-                .toList();
+    public List<StuckEntry> queryStuck(int maxRows) {
+        return operations.stuck(
+                maxRows,
+                (operation, arguments) ->
+                        filter.apply(new StuckEntry(StuckRow.of(operation).shortened(), arguments)));
+    }
+
+    /**
+     * {@return the operations that were read for the last report, with their arguments}
+     *
+     * @hidden
+     */
+    @Internal
+    public List<StuckEntry> lastRead() {
+        return stuck.lastValue();
     }
 
     /**
@@ -57,12 +69,13 @@ public final class JournalView {
         if (!operations.isInUse()) {
             return null;
         }
-        SharedQuery.Reading<List<StuckRow>> reading = stuck.read();
+        SharedQuery.Reading<List<StuckEntry>> reading = stuck.read();
         JournalStatus status = operations.status();
         return new JournalReport(
                 status.isCurrent() ? new JournalReport.Now(status.open(), status.stuck(), status.unknown()) : null,
                 new JournalReport.Totals(status.recovered(), status.storedResults(), status.refused()),
                 reading.value().stream()
+                        .map(StuckEntry::row)
                         .filter(row -> name == null
                                 || row.name().equals(name)
                                 || row.steps().contains(name))

@@ -7,6 +7,7 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
 import io.coordination.spring.internal.monitoring.DataFilter;
 import io.coordination.spring.internal.monitoring.DatabaseCalls;
+import io.coordination.spring.internal.monitoring.StuckEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -45,7 +46,7 @@ public final class StuckOperationsEndpoint {
     private final DataFilter filter;
     private final DatabaseCalls calls;
 
-    /** @param hideData whether to omit operation ids and exception messages */
+    /** @param hideData whether to omit operation ids, arguments and exception messages */
     public StuckOperationsEndpoint(DurableOperations operations, ApplicationEventPublisher events, boolean hideData) {
         this.operations = operations;
         this.events = events;
@@ -61,7 +62,7 @@ public final class StuckOperationsEndpoint {
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StuckOperations(
-            @Nullable List<StuckRow> stuck, @Nullable String problem) {}
+            @Nullable List<StuckEntry> stuck, @Nullable String problem) {}
 
     /**
      * The result of an action.
@@ -81,9 +82,10 @@ public final class StuckOperationsEndpoint {
         }
         return calls.read(
                 () -> new StuckOperations(
-                        operations.stuck(maxRows).stream()
-                                .map(operation -> filter.apply(StuckRow.of(operation)))
-                                .toList(),
+                        operations.stuck(
+                                maxRows,
+                                (operation, arguments) ->
+                                        filter.apply(new StuckEntry(StuckRow.of(operation), arguments))),
                         null),
                 problem -> new StuckOperations(null, problem));
     }

@@ -5,6 +5,7 @@ import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockObserver;
+import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockedWorkListener;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.lock.WakeUps;
@@ -49,6 +50,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -239,16 +241,23 @@ public final class CoordinationAutoConfiguration {
     static ConfiguredLocks coordinationConfiguredLocks(CoordinationProperties properties, Environment environment) {
         Map<String, LockSettings> names = new HashMap<>();
         properties.locks().names().forEach((name, lock) -> names.put(name, toLockSettings(lock)));
+        Duration lease = properties.locks().lease();
+        Duration fixed = LockOptions.defaults().lease();
+        // A durable operation shortens only the instance from the fixed defaults
+        boolean isUnset = lease.equals(fixed)
+                && !Binder.get(environment)
+                        .bind("coordination.locks.lease", String.class)
+                        .isBound();
         return new ConfiguredLocks(
-                toLockSettings(properties.locks()),
+                toLockSettings(properties.locks(), isUnset ? fixed : lease),
                 names,
                 EnvironmentVariables.of(environment).names(NamedSection.LOCKS),
                 properties.jobs().maximumHold());
     }
 
-    private static LockSettings toLockSettings(Locks defaults) {
+    private static LockSettings toLockSettings(Locks defaults, Duration lease) {
         return toLockSettings(new NamedLock(
-                defaults.lease(),
+                lease,
                 defaults.waitAtMost(),
                 defaults.retryInterval(),
                 defaults.maxRetries(),

@@ -6,6 +6,7 @@ import io.coordination.job.JobSettings;
 import io.coordination.job.JobStatus;
 import io.coordination.job.Schedule;
 import io.coordination.job.internal.JobIdentity;
+import io.coordination.spring.internal.job.JobErrors;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +14,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -30,7 +30,6 @@ import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronTrigger;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
@@ -179,13 +178,14 @@ public final class JobTasks {
                 .settings()
                 .withWaitsForLock(identity.sharesLock() && !jobMethod.job.hasMinimumHold())
                 .withRunsMissedTick(runsMissedTicks && jobMethod.job.settings().runsMissedTick());
+        JobErrors errors = new JobErrors(name, rethrow -> runOn(scheduler, new DispatchedTask(task, rethrow)));
         JobRegistry.Registration registration = registry.add(identity, settings, schedule, initialDelay, firing -> {
             Runnable run = () -> {
                 if (!firing.endIfAlreadyClaimed()) {
                     calls.run(jobMethod.method, lock, firing, registry, task);
                 }
             };
-            dispatch(new DispatchedTask(task, run), scheduler);
+            dispatch(new DispatchedTask(task, run), scheduler, errors);
         });
         log.debug("Registered {} as the job {} with the schedule {}", jobMethod.method, name, schedule.text());
         JobFuture future = new JobFuture(() -> registry.status(name).map(JobStatus::nextRun));
@@ -196,32 +196,23 @@ public final class JobTasks {
         return future;
     }
 
-    private void dispatch(DispatchedTask task, TaskScheduler scheduler) {
+    private void dispatch(DispatchedTask task, TaskScheduler scheduler, JobErrors errors) {
         if (ownThreads == null || StringUtils.hasLength(task.getQualifier())) {
-            runOn(scheduler, task);
+            Object unused = runOn(scheduler, task);
             return;
         }
         ownThreads.execute(() -> {
             try {
                 task.run();
             } catch (RuntimeException | Error failure) {
-                passToErrorHandler(failure, task, scheduler);
+                errors.handle(failure);
             }
         });
     }
 
-    /** A scheduler does not expose its error handler, so the exception is thrown again in one of its tasks. */
-    private static void passToErrorHandler(Throwable failure, DispatchedTask task, TaskScheduler scheduler) {
-        try {
-            runOn(scheduler, new DispatchedTask(task, () -> ReflectionUtils.rethrowRuntimeException(failure)));
-        } catch (RejectedExecutionException shuttingDown) {
-            log.error("The job {} has failed.", task, failure);
-        }
-    }
-
     /** A time in the past runs the task immediately, whatever the scheduler's clock. */
-    private static void runOn(TaskScheduler scheduler, DispatchedTask task) {
-        Object unused = scheduler.schedule(task, Instant.EPOCH);
+    private static ScheduledFuture<?> runOn(TaskScheduler scheduler, DispatchedTask task) {
+        return scheduler.schedule(task, Instant.EPOCH);
     }
 
     /** A task that runs on the scheduler named by the original task's annotation. */

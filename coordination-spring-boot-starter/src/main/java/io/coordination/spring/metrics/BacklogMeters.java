@@ -4,10 +4,9 @@ import io.coordination.Internal;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
 import io.coordination.durable.ListenerBacklog;
-import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.Outage;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
-import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.spring.internal.context.LimitedNames;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.time.Scheduler;
@@ -22,7 +21,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.SmartLifecycle;
 
@@ -34,8 +32,6 @@ import org.springframework.context.SmartLifecycle;
  */
 @Internal
 public final class BacklogMeters implements SmartLifecycle {
-
-    private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
     private static final long MIN_POLL_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long MAX_POLL_DELAY_NANOS = Duration.ofSeconds(30).toNanos();
@@ -171,7 +167,7 @@ public final class BacklogMeters implements SmartLifecycle {
         private final DurableListeners listeners;
         private final MeterRegistry registry;
         private final SerialTask task = new SerialTask("The query of backlogs", this::poll, executor, time, scheduler);
-        private final WarningLimit warning = new WarningLimit();
+        private final Outage outage = new Outage("The update of the backlog meters");
 
         Poller(DurableListeners listeners, MeterRegistry registry) {
             this.listeners = listeners;
@@ -183,14 +179,9 @@ public final class BacklogMeters implements SmartLifecycle {
             long startNanos = time.nanos();
             try {
                 update(listeners.backlogs(), registry);
-                warning.reset();
+                outage.onSuccess();
             } catch (RuntimeException failure) {
-                if (poller == this && warning.once()) {
-                    log.warn(
-                            "The meters of durable listeners will not be updated until the database is"
-                                    + " available again: {}",
-                            failure.toString());
-                }
+                outage.onFailure(failure, time.nanos());
             }
             // Every instance polls, so back off after a slow query to leave the database time for other work
             long endNanos = time.nanos();

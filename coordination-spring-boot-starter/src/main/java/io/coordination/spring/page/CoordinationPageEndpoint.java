@@ -40,6 +40,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
@@ -48,6 +49,7 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.context.ApplicationContext;
 
@@ -77,6 +79,7 @@ public final class CoordinationPageEndpoint {
     private final @Nullable TimerSection timers;
     private final @Nullable TopicReader topics;
     private final DatabaseCalls searches;
+    private final ObjectProvider<PathMappedEndpoints> webEndpoints;
 
     /** Creates the endpoint and starts responding to other instances, to the extent that its access level permits. */
     public CoordinationPageEndpoint(
@@ -87,6 +90,7 @@ public final class CoordinationPageEndpoint {
             Timeline timeline) {
         this.node = node;
         this.settings = settings;
+        webEndpoints = beans.getBeanProvider(PathMappedEndpoints.class);
         Access access = access(beans);
         token = settings.actions() && access == Access.UNRESTRICTED ? new SecureNonces().hex() : null;
         DistributedLockManager locks = beans.getBean(DistributedLockManager.class);
@@ -182,8 +186,7 @@ public final class CoordinationPageEndpoint {
             snapshots.putAll(snapshots(graph.likelyHolders(awaited), Request.forSnapshot(searchText, awaited)));
             graph = new WaitGraph(snapshots, settings);
         }
-        JournalReport report = journal == null ? null : journal.report();
-        JournalSection operations = report == null ? null : new JournalSection(report, node, token);
+        JournalSection operations = journal == null ? null : journalSection(journal);
         JobSection jobs = new JobSection(JobGroup.query(instances, snapshots.values(), node, jobWithHistory));
         return Overview.of(
                 node,
@@ -220,6 +223,13 @@ public final class CoordinationPageEndpoint {
                 Optional::of);
         problem.ifPresent(stored::abandon);
         return SearchResults.of(search, snapshots, stored);
+    }
+
+    private @Nullable JournalSection journalSection(JournalView view) {
+        JournalReport report = view.report();
+        boolean showsArguments = webEndpoints.stream()
+                .anyMatch(exposed -> exposed.getEndpoint(EndpointId.of("stuckoperations")) != null);
+        return report == null ? null : new JournalSection(report, view.lastRead(), showsArguments, node, token);
     }
 
     /** Also passes the backlogs to the sampler, so that the chart matches the table. */

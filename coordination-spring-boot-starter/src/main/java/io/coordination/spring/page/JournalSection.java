@@ -1,8 +1,10 @@
 package io.coordination.spring.page;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.spring.actuate.JournalReport;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
 import io.coordination.spring.internal.monitoring.Phrases;
+import io.coordination.spring.internal.monitoring.StuckEntry;
 import io.coordination.spring.internal.monitoring.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
@@ -17,11 +19,16 @@ import org.jspecify.annotations.Nullable;
  * The rows and problems of durable operations. They are the same on all instances, so only the instance that serves the
  * dashboard reads them.
  *
+ * @param showsArguments whether the endpoint {@code stuckoperations} can be read over HTTP
  * @param node the node id of this instance, which also runs the actions
  * @param token the action token; null if actions are disabled
  */
 record JournalSection(
-        JournalReport report, String node, @Nullable String token) {
+        JournalReport report,
+        List<StuckEntry> entries,
+        boolean showsArguments,
+        String node,
+        @Nullable String token) {
 
     private static final int MAX_PROBLEMS = 16;
 
@@ -36,6 +43,10 @@ record JournalSection(
     record Stuck(
             String id,
             String operation,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String arguments,
+
             String node,
             String startedAt,
             int tries,
@@ -44,13 +55,15 @@ record JournalSection(
             List<Action> actions) {}
 
     Rows rows() {
-        return new Rows(report.now(), report.stuck().stream().map(this::toRow).toList());
+        return new Rows(report.now(), entries.stream().map(this::toRow).toList());
     }
 
-    Stuck toRow(StuckRow row) {
+    Stuck toRow(StuckEntry entry) {
+        StuckRow row = entry.row();
         return new Stuck(
                 row.id(),
                 Phrases.operation(row.name(), row.operationId()),
+                showsArguments ? entry.arguments() : null,
                 row.node(),
                 row.startedAt().toString(),
                 row.tries(),
@@ -88,6 +101,10 @@ record JournalSection(
     private Problem problem(WorkProblems.Found<StuckRow> found) {
         StuckRow row = found.row();
         Map<String, String> details = new LinkedHashMap<>();
+        entries.stream()
+                .filter(entry -> showsArguments && entry.row().id().equals(row.id()))
+                .flatMap(entry -> Stream.ofNullable(entry.arguments()))
+                .forEach(arguments -> details.put("Arguments", arguments));
         details.put("Started", row.startedAt() + " on " + row.node());
         details.put("To undo", String.join(", ", row.steps()));
         details.put("Attempts", String.valueOf(row.tries()));

@@ -97,22 +97,21 @@ record Overview(
                 .sorted(Comparator.comparingLong(Event::millis))
                 .toList();
         ActivitySection activity = new ActivitySection(allSnapshots, self);
+        List<Problem> allProblems = Stream.of(
+                        unreachable.stream(),
+                        graph.problems().stream(),
+                        Stream.ofNullable(journal).flatMap(JournalSection::problems),
+                        durable.problems(),
+                        timers.problems().stream(),
+                        flatten(allSnapshots, Snapshot::problems).filter(problem -> reportedIds.add(problem.id())),
+                        jobs.problems())
+                .flatMap(problems -> problems)
+                // An unavailable store causes most other problems, so it comes first
+                .sorted(Comparator.comparing(problem -> !Diagnosis.concernsStore(problem.id())))
+                .toList();
         return new Overview(
                 self,
-                Stream.of(
-                                unreachable.stream(),
-                                graph.problems().stream(),
-                                Stream.ofNullable(journal).flatMap(JournalSection::problems),
-                                durable.problems(),
-                                timers.problems().stream(),
-                                flatten(allSnapshots, Snapshot::problems)
-                                        .filter(problem -> reportedIds.add(problem.id())),
-                                jobs.problems())
-                        .flatMap(problems -> problems)
-                        // An unavailable store causes most other problems, so it comes first
-                        .sorted(Comparator.comparing(problem -> !Diagnosis.concernsStore(problem.id())))
-                        .limit(MAX_ROWS)
-                        .toList(),
+                OutageProblem.merge(allProblems).limit(MAX_ROWS).toList(),
                 knownNodes.stream()
                         .map(node -> instance(node, snapshots.get(node)))
                         .toList(),

@@ -261,13 +261,18 @@ record Snapshot(
             @Nullable Action action,
             @Nullable String alternative) {
 
-        /** Creates a problem that has no action. */
+        static final String CAUSE = "Cause";
+
         static Problem of(
                 Diagnosis.Finding finding,
                 Map<String, String> details,
                 @Nullable Action action,
                 @Nullable String hint) {
-            return new Problem(finding.id(), finding.sentence(), finding.remedy(), details, action, hint);
+            Map<String, String> all = new LinkedHashMap<>(details);
+            if (finding.cause() != null) {
+                all.put(CAUSE, finding.cause());
+            }
+            return new Problem(finding.id(), finding.sentence(), finding.remedy(), all, action, hint);
         }
 
         static Problem of(String id, String sentence, String remedy, Map<String, String> details) {
@@ -282,7 +287,7 @@ record Snapshot(
                     node + " cannot read " + subject + ".",
                     "Check the " + source + ". Until it responds, the dashboard shows the last values read by " + node
                             + ".",
-                    Map.of("Failure", failure, "Last read", Objects.toString(readAt, "never")));
+                    Map.of(CAUSE, failure, "Last read", Objects.toString(readAt, "never")));
         }
     }
 

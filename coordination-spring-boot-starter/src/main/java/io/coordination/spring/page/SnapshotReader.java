@@ -61,6 +61,7 @@ record SnapshotReader(
                 .filter(lock -> !LockReader.isInternal(lock.resource().name()))
                 .toList());
         List<PermitStatus> permits = locks.locks().permits();
+        diagnosis.probeUnavailableStore();
         List<DeadLetter> deadLetters = beansOfType(KeptDeadLetters.class)
                 .flatMap(deadLetterStore -> deadLetterStore.inMemory().stream())
                 .toList();
@@ -221,7 +222,7 @@ record SnapshotReader(
 
     private Problem problem(Diagnosis.Finding finding) {
         Map<String, String> details =
-                finding.cause() == null ? Map.of() : Map.of("Cause", settings.display(finding.cause()));
+                finding.cause() == null ? Map.of() : Map.of(Problem.CAUSE, settings.display(finding.cause()));
         return Problem.of(finding.id(), finding.sentence(), finding.remedy(), details);
     }
 
@@ -275,9 +276,13 @@ record SnapshotReader(
             return new Problem(
                     "rollback " + node + number,
                     "The rollback of " + Phrases.operation(report.name(), settings.display(report.id())) + " failed on "
-                            + node + ": " + settings.display(failure),
+                            + node + ".",
                     "Fix the cause. The work of the operation still has to be undone.",
-                    Map.of("Stack", String.join("\n", PageText.stack(failure.getStackTrace()))),
+                    Map.of(
+                            Problem.CAUSE,
+                            settings.display(failure),
+                            "Stack",
+                            String.join("\n", PageText.stack(failure.getStackTrace()))),
                     report.again() == null ? null : Action.of(Action.RETRY_IN_MEMORY_ROLLBACK, node, number, token),
                     "Undo it by hand." + (report.again() == null ? "" : " " + PageText.BUTTON_HINT));
         });

@@ -23,12 +23,13 @@ function bars(values, peak, format, stepMillis) {
   });
 }
 
-function chart({ points, stepMillis }, { field, title, figure, unit, format = number }) {
+function chart({ points, stepMillis }, { field, title, figure, unit, counted, format = number }) {
   const values = points.map((point) => point[field]);
   const peak = Math.max(0, ...values);
   const description = `${title} in the last 15 minutes: from ${format(values[0] ?? 0)} to ${format(values.at(-1) ?? 0)}, peak ${format(peak)}`;
   return element('figure', { key: field, id: `chart-${field}`, class: 'card' },
-    element('figcaption', {}, element('h3', {}, title), element('b', {}, format(figure)), ' ', element('span', { class: 'quiet' }, unit)),
+    element('figcaption', {}, element('h3', {}, title), element('b', {}, format(figure)), ' ', element('span', { class: 'quiet' }, unit),
+      counted ? element('span', { class: 'quiet counted' }, counted) : null),
     svg('svg', { viewBox: `0 0 ${CHART_STEPS} ${CHART_HEIGHT}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': description },
       ...bars(values, peak, format, stepMillis)),
     element('p', { class: 'axis', 'aria-hidden': 'true' }, element('span', {}, '−15 min'), element('span', {}, `peak ${format(peak)}`)));
@@ -43,6 +44,6 @@ function charts(data) {
     { field: 'waiters', title: 'Waiters', figure: now.waiters, unit: 'now' },
     { field: 'queued', title: 'Queued operations', figure: now.queued, unit: 'now' },
     { field: 'backlog', title: 'Message backlog', figure: now.backlog, unit: 'now' },
-    { field: 'failures', title: 'Failures', figure: sum(points, (it) => it.failures), unit: 'in 15 min' },
+    { field: 'failures', title: 'Failures', figure: sum(points, (it) => it.failures), unit: 'in 15 min', counted: 'failed locks, operations and rollbacks; dead letters' },
   ].map((definition) => chart(data, definition));
 }

@@ -7,11 +7,15 @@ function disclosure(summary, details, ...more) {
 
 function problem({ id, sentence, remedy, alternative, details, action }) {
   const control = button(action, sentence);
+  const { Consequences: consequences, ...rest } = details;
+  const excerpt = (text) => (text ? element('p', { class: 'excerpt' }, text) : null);
   return element('article', { key: id, class: 'card problem' },
     element('h3', {}, sentence),
+    excerpt(details.Cause), excerpt(details.Arguments),
+    consequences ? element('ul', {}, ...consequences.split('\n').map((text) => element('li', {}, text))) : null,
     element('p', {}, control || !alternative ? remedy : `${remedy} ${alternative}`),
     control,
-    Object.keys(details).length ? disclosure(element('summary', {}, 'Details'), details) : null);
+    Object.keys(rest).length ? disclosure(element('summary', {}, 'Details'), rest) : null);
 }
 
 function share(value, maximum, text) {
@@ -117,6 +121,7 @@ const durableOperations = ({ now, stuck }) => [
   ...(now?.open ? [note(`On all instances: ${now.open} open, ${now.stuck} of them stuck.`)] : []),
   ...table('Stuck operations', stuck, {
     'Stuck operation': (it) => it.operation,
+    Arguments: (it) => it.arguments && element('span', { class: 'content arguments' }, element('code', {}, it.arguments)),
     Started: (it) => date(it.startedAt),
     Instance: (it) => it.node,
     Attempts: (it) => it.tries,

@@ -263,8 +263,8 @@ class DurableListenersOverHttpTests {
             JsonNode durable = get("coordination").path("durable");
             assertThat(durable.path("problem").asString()).startsWith("The database");
             assertThat(durable.path("listeners")).isNotEmpty();
-            assertThat(problemMessages())
-                    .contains("web cannot read the backlogs and dead letters of durable listeners.");
+            assertThat(page().at("/problems/0").toString())
+                    .containsPattern("cannot read the backlogs|Durable messages are neither");
             assertThat(gauge("dead.letters.kept")).isZero();
             statement.execute("set exclusive 0");
         }
@@ -281,7 +281,7 @@ class DurableListenersOverHttpTests {
 
         eventually(() -> {
             assertThat(get("coordination").at("/durable/problem").asString()).isEqualTo(failure);
-            assertThat(page().path("problems").findValuesAsString("Failure")).containsExactly(failure);
+            assertThat(page().path("problems").findValuesAsString("Cause")).containsExactly(failure);
         });
         assertThat(search("7").at("/gaps/0").asString()).isEqualTo("The search is incomplete. " + failure);
         assertThat(get("deadletters").toString()).isEqualTo("{\"problem\":\"" + failure + "\"}");

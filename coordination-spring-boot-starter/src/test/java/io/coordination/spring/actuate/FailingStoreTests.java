@@ -81,7 +81,7 @@ class FailingStoreTests {
         String overview = await().atMost(Duration.ofMinutes(1))
                 .until(
                         () -> JsonMapper.shared().writeValueAsString(page.overview(null)),
-                        json -> json.contains("cannot discover the other instances"));
+                        json -> json.contains("New instances are not discovered"));
 
         assertThat(overview).contains("The store does not answer").doesNotContain("bad SQL grammar");
     }

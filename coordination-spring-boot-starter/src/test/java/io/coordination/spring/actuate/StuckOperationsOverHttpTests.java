@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.logging.LoggingSystem;
@@ -41,7 +43,8 @@ class StuckOperationsOverHttpTests {
     private static final String[] ENABLE_ACTIONS = {
         "--coordination.page.actions=true", "--management.endpoint.stuckoperations.access=unrestricted"
     };
-    private static final String CARD = "card 4111";
+    private static final String READABLE = "--management.endpoint.stuckoperations.access=read-only";
+    private static final String CARD = "card 4111 of Müller";
     private static final String METER_PREFIX = "coordination.operation.durable.";
 
     private static final PGSimpleDataSource DATABASE = Postgres.start();
@@ -78,8 +81,9 @@ class StuckOperationsOverHttpTests {
             assertThat(gauges()).containsExactly(1.0, 1.0, 0.0);
             assertThat(get("coordination").at("/durableOperations/now/stuck").asInt())
                     .isOne();
-            assertThat(problemMessages())
-                    .containsExactly("charge order-7 is stuck. The rollback of \"charge\" has failed:"
+            assertThat(problemMessages()).containsExactly("charge order-7 is stuck.");
+            assertThat(page().at("/problems/0/details/Cause").asString())
+                    .isEqualTo("The rollback of \"charge\" has failed:"
                             + " java.lang.IllegalStateException: Bank error with secret details");
         });
         eventually(() -> assertThat(
@@ -91,9 +95,15 @@ class StuckOperationsOverHttpTests {
         assertThat(row.path("steps").toString()).isEqualTo("[\"charge\"]");
         assertThat(get("coordination?name=other").at("/durableOperations/stuck"))
                 .isEmpty();
-        for (String endpoint : List.of("coordination", "coordinationpage", "stuckoperations")) {
-            assertThat(get(endpoint).toString()).contains("order-7").doesNotContain(CARD);
+        for (String endpoint : List.of("coordination", "health")) {
+            assertThat(get(endpoint).toString()).contains("order-7").doesNotContain("card");
         }
+        assertThat(List.of(
+                        get("stuckoperations").at("/stuck/0/arguments"),
+                        page().at("/problems/0/details/Arguments"),
+                        get("coordinationpage?search=4111").at("/found/stuckOperations/0/arguments")))
+                .map(JsonNode::asString)
+                .containsOnly("charge [\"" + CARD + "\"]");
 
         assertThat(retry(row.path("id").asString()).path("done").asBoolean()).isTrue();
         eventually(() -> {
@@ -161,7 +171,8 @@ class StuckOperationsOverHttpTests {
 
         eventually(() -> {
             assertThat(gauges()).containsExactly(1.0, 1.0, 1.0);
-            assertThat(problemMessages()).singleElement().asString().contains("no rollback for the operation \"pay\"");
+            assertThat(page().at("/problems/0/details/Cause").asString())
+                    .contains("no rollback for the operation \"pay\"");
             assertThat(page().at("/durableOperations/stuck/0/actions").findValuesAsString("action"))
                     .containsExactly("resolve");
         });
@@ -210,9 +221,45 @@ class StuckOperationsOverHttpTests {
         assertThat(send("GET", "stuckoperations").statusCode()).isEqualTo(404);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--management.endpoints.web.exposure.include=*",
+                READABLE + " --coordination.page.hide-data=true",
+                READABLE
+                        + " --management.endpoints.web.exposure.exclude=stuckoperations --spring.jmx.enabled=true --management.endpoints.jmx.exposure.include=stuckoperations"
+            })
+    void argumentsAreShownOnlyWhereTheEndpointShowsThem(String settings) throws Exception {
+        web = start("web", settings.split(" "));
+        register(web, "charge").fail("order-7");
+
+        eventually(() -> assertThat(page().at("/durableOperations/stuck")).hasSize(1));
+
+        assertThat(page() + send("GET", "stuckoperations").body()).doesNotContain("card");
+        assertThat(get("coordinationpage?search=card").at("/found/stuckOperations"))
+                .isEmpty();
+    }
+
+    @Test
+    void longArgumentsAreShortened() throws Exception {
+        web = start("web", READABLE);
+        Payments payments = register(web, "charge");
+
+        assertThatThrownBy(() -> payments.executor.execute(payments.operation
+                        .of("x".repeat(20_000), context -> {
+                            throw new IllegalStateException("No ticket");
+                        })
+                        .withOptions(options -> options.withRollbackAttempts(1))))
+                .hasStackTraceContaining("No ticket");
+
+        eventually(
+                () -> assertThat(get("stuckoperations").at("/stuck/0/arguments").asString())
+                        .isEqualTo("charge [\"" + "x".repeat(998) + "…"));
+    }
+
     @Test
     void previousListIsShownWhileDatabaseIsUnreachable() throws Exception {
-        web = start("web", "--management.endpoint.stuckoperations.access=read-only");
+        web = start("web", READABLE);
         register(web, "charge").fail("order-7");
         eventually(() -> {
             assertThat(get("coordination").at("/durableOperations/stuck")).hasSize(1);
@@ -226,7 +273,8 @@ class StuckOperationsOverHttpTests {
         JsonNode section = get("coordination").path("durableOperations");
         assertThat(section.path("problem").asString()).startsWith("The database");
         assertThat(section.path("stuck")).hasSize(1);
-        assertThat(problemMessages()).hasSize(2).contains("web cannot read the journal of durable operations.");
+        assertThat(problemMessages()).hasSize(2);
+        assertThat(page().at("/problems/0").toString()).containsIgnoringCase("durable operations");
         assertThat(gauges()).containsExactly(1.0, 1.0, 0.0);
 
         databaseProxy.heal();

@@ -15,6 +15,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.FailureLog;
 import io.coordination.spring.job.CronTimes;
 import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.job.ScheduledCalls;
@@ -30,6 +31,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -48,6 +50,7 @@ public final class ProgrammaticJobs implements JobScheduler {
     private final Function<String, HoldLimits> limitsByName;
     private final Executor threads;
     private final boolean runsMissedTicks;
+    private final FailureLog failures = new FailureLog(log);
     private final ReentrantLock lock = new ReentrantLock();
 
     // Guarded by the lock
@@ -198,7 +201,8 @@ public final class ProgrammaticJobs implements JobScheduler {
                 }
             } catch (InterruptedException | RuntimeException | Error thrown) {
                 failure = thrown;
-                log.error("The job {} has failed.", definition.name(), thrown);
+                failures.at(Level.ERROR, "Failures of the job " + definition.name(), thrown).log(
+                        "The job {} has failed.", definition.name());
             } finally {
                 call.leave();
                 call.finish(failure);

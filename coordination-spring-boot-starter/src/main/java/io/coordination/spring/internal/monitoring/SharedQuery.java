@@ -63,6 +63,11 @@ public final class SharedQuery<T> {
         return startOrJoinQuery().join() ? latest : latest.withProblem(ReportText.timedOut(source, TIMEOUT));
     }
 
+    /** Does not query. */
+    public T lastValue() {
+        return latest.value();
+    }
+
     private CompletableFuture<Boolean> startOrJoinQuery() {
         CompletableFuture<Boolean> completedInTime = new CompletableFuture<>();
         synchronized (this) {

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which listeners, operations and jobs have a problem, and describes it. The dashboard adds details and actions. The health status stays {@code UP}, because all instances see these problems, and a restart does not cure them.
@@ -34,7 +35,13 @@ public final class WorkProblems {
     private static final Duration BACKLOG_AGE_THRESHOLD = Duration.ofMinutes(5);
 
     /** A problem, with the row that it is about. */
-    public record Found<T>(Finding finding, T row) {}
+    public record Found<T>(Finding finding, T row) {
+
+        Found<T> withCause(@Nullable String cause) {
+            return new Found<>(
+                    new Finding(finding.id(), finding.status(), finding.sentence(), finding.remedy(), cause), row);
+        }
+    }
 
     private WorkProblems() {}
 
@@ -90,15 +97,18 @@ public final class WorkProblems {
         return report.listeners().stream()
                 .filter(row -> row.deadLetters() > 0)
                 .map(row -> found(
-                        row,
-                        "stored " + row.topic() + " " + row.listener(),
-                        row.listener() + " has " + row.deadLetters()
-                                + (row.deadLetters() == 1 ? " stored dead letter of " : " stored dead letters of ")
-                                + row.topic()
-                                + oldestDeadLetter(report, row)
-                                        .map(letter -> ": " + letter.failure())
-                                        .orElse("."),
-                        "Fix the cause, then redeliver or discard the messages."));
+                                row,
+                                "stored " + row.topic() + " " + row.listener(),
+                                row.listener() + " has " + row.deadLetters()
+                                        + (row.deadLetters() == 1
+                                                ? " stored dead letter of "
+                                                : " stored dead letters of ")
+                                        + row.topic()
+                                        + ".",
+                                "Fix the cause, then redeliver or discard the messages.")
+                        .withCause(oldestDeadLetter(report, row)
+                                .map(StoredDeadLetterRow::failure)
+                                .orElse(null)));
     }
 
     public static Optional<StoredDeadLetterRow> oldestDeadLetter(DurableReport report, ListenerRow row) {
@@ -115,11 +125,12 @@ public final class WorkProblems {
                 .forEach(letter -> oldest.putIfAbsent(letter.topic() + " " + letter.subscriber(), letter));
         return oldest.values().stream()
                 .map(letter -> found(
-                        letter,
-                        "stored " + letter.topic() + " " + letter.subscriber(),
-                        "The retired listener " + letter.subscriber() + " has stored dead letters of " + letter.topic()
-                                + ": " + letter.failure(),
-                        "Discard them. To redeliver them, first start an instance that has the listener."));
+                                letter,
+                                "stored " + letter.topic() + " " + letter.subscriber(),
+                                "The retired listener " + letter.subscriber() + " has stored dead letters of "
+                                        + letter.topic() + ".",
+                                "Discard them. To redeliver them, first start an instance that has the listener.")
+                        .withCause(letter.failure()));
     }
 
     public static boolean isRetired(DurableReport report, StoredDeadLetterRow letter) {
@@ -144,25 +155,28 @@ public final class WorkProblems {
                 .map(own -> {
                     DeadLetter last = own.get(own.size() - 1);
                     return found(
-                            last,
-                            "letters " + node + last.subscriber(),
-                            last.subscriber() + " on " + node + " has " + own.size()
-                                    + (own.size() == 1 ? " dead letter" : " dead letters") + " of " + last.topic()
-                                    + ": " + display.apply(last.cause()),
-                            "Fix the cause, then redeliver the messages.");
+                                    last,
+                                    "letters " + node + last.subscriber(),
+                                    last.subscriber() + " on " + node + " has " + own.size()
+                                            + (own.size() == 1 ? " dead letter" : " dead letters") + " of "
+                                            + last.topic()
+                                            + ".",
+                                    "Fix the cause, then redeliver the messages.")
+                            .withCause(display.apply(last.cause()));
                 });
     }
 
     public static Stream<Found<StuckRow>> stuckOperations(JournalReport report) {
         return report.stuck().stream()
                 .map(row -> found(
-                        row,
-                        "stuck " + row.id(),
-                        Phrases.operation(row.name(), row.operationId()) + " is stuck. " + row.problem(),
-                        (row.unknown()
-                                        ? "It is rolled back when an instance can read it, for example after a rolling update."
-                                        : "Fix the cause, then retry the rollback.")
-                                + " Or undo the work by hand, and mark the operation as resolved."));
+                                row,
+                                "stuck " + row.id(),
+                                Phrases.operation(row.name(), row.operationId()) + " is stuck.",
+                                (row.unknown()
+                                                ? "It is rolled back when an instance can read it, for example after a rolling update."
+                                                : "Fix the cause, then retry the rollback.")
+                                        + " Or undo the work by hand, and mark the operation as resolved. The endpoint stuckoperations shows its arguments.")
+                        .withCause(row.problem()));
     }
 
     public static Optional<Finding> job(JobRow job) {

@@ -46,6 +46,15 @@ final class Database implements AutoCloseable {
         GATE.acquireUninterruptibly();
     }
 
+    void whileUnreachable(Runnable action) throws SQLException {
+        server.stop();
+        try {
+            action.run();
+        } finally {
+            server.start();
+        }
+    }
+
     int pausedInsertCount() {
         return GATE.getQueueLength();
     }

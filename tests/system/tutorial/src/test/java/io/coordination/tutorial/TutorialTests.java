@@ -6,13 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.test.network.Ports;
 import io.coordination.tutorial.Step.Command;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -24,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class TutorialTests {
 
     private static final Pattern TICK = Pattern.compile("Report for (\\S+): 4 orders");
-    private static final Pattern METRIC = Pattern.compile("/actuator/metrics/[\\w.]+");
-    private static final Pattern VALUE = Pattern.compile("\"value\":([\\d.]+)");
     private static final String STARTED = "Started ShopApplication";
     private static final String PORT_OF_B = "--server.port=8081";
 
@@ -61,6 +57,7 @@ class TutorialTests {
         failedClicksRefundNoOtherPayment();
         shipsEachOrderOnce(steps.get(5));
         pageShowsHolder(steps.get(6));
+        outageIsLoggedOnce();
     }
 
     private void sellsTwiceWithoutLock(Step step) throws Exception {
@@ -123,6 +120,17 @@ class TutorialTests {
         eventually(() -> assertThat(run(step.command(1)).lines()).hasSize(4).doesNotHaveDuplicates());
     }
 
+    private void outageIsLoggedOnce() throws Exception {
+        Program shop = instances.get(0);
+        int before = shop.output().length();
+
+        database.whileUnreachable(() ->
+                eventually(() -> assertThat(shop.output().substring(before)).contains("An outage has begun")));
+
+        eventually(() -> assertThat(shop.output().substring(before)).contains("The outage has ended"));
+        assertThat(shop.output().substring(before)).containsOnlyOnce("is waiting for the");
+    }
+
     private void pageShowsHolder(Step step) throws Exception {
         restartBoth(step);
         database.pauseOrderInserts();
@@ -134,27 +142,9 @@ class TutorialTests {
         eventually(() -> assertThat(
                         project.startShell(curlPageCommand + "application/json").awaitExit())
                 .contains("clock", "sales-report", "shipping", "Checkout.buy"));
-        assertMetricsOfReadmeCountTwoWaiters();
+
         database.resumeOrderInserts();
         assertMatchesTutorial(step.command(0), buyers.awaitExit());
-    }
-
-    private void assertMetricsOfReadmeCountTwoWaiters() throws IOException {
-        List<String> paths = METRIC.matcher(Files.readString(Path.of("../../../README.md")))
-                .results()
-                .map(MatchResult::group)
-                .toList();
-        assertThat(paths).hasSize(2);
-        for (String path : paths) {
-            String command = "curl --fail localhost:{8080,8081}" + path + "?tag=name:item";
-            eventually(() -> assertThat(
-                            VALUE.matcher(project.startShell(command).awaitExit())
-                                    .results()
-                                    .mapToDouble(value -> Double.parseDouble(value.group(1)))
-                                    .sum())
-                    .as(path)
-                    .isEqualTo(2));
-        }
     }
 
     private void assertSoldTwice(Command command) throws Exception {

@@ -86,7 +86,8 @@ final class BusyShop implements AutoCloseable {
                         "spring.sql.init.mode=never",
                         "spring.datasource.url=jdbc:h2:mem:busy-shop;DB_CLOSE_DELAY=-1",
                         "server.port=0",
-                        "management.endpoints.web.exposure.include=coordinationpage",
+                        "management.endpoints.web.exposure.include=coordinationpage,stuckoperations",
+                        "management.endpoint.stuckoperations.access=read-only",
                         "management.endpoint.coordinationpage.access="
                                 + (node.equals("web-3") ? "read-only" : "unrestricted"),
                         "coordination.store=jdbc",

@@ -202,14 +202,14 @@ class IncidentTests {
                 Payments.BANK_IS_DOWN.set(true);
                 worker.getBean(CrossInstanceSynchronizer.class).publish("refunds", "<img src=x>");
                 page.awaitText(
-                        "problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses <img src=x>");
+                        "problems", "cashier has 1 stored dead letter of refunds\\. .*The bank refuses <img src=x>");
                 messages.publish("refunds", "2");
                 page.awaitText("durableListeners", "cashier refunds once per application worker 0 2");
                 assertThat(page.findAll("img")).isEmpty();
                 page.clickAndConfirm("storedDeadLetters td:last-child button +");
                 page.awaitText("outcome", "1 dead letter was discarded");
                 Payments.BANK_IS_DOWN.set(false);
-                page.awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses 2");
+                page.awaitText("problems", "cashier has 1 stored dead letter of refunds\\. .*The bank refuses 2");
                 page.clickAndConfirm("problems");
                 awaitPage()
                         .untilAsserted(
@@ -297,7 +297,7 @@ class IncidentTests {
         Payments.BANK_IS_DOWN.set(true);
         assertThatThrownBy(() -> INSTANCES.get("web-2").getBean(Payments.class).ship("9"))
                 .hasMessage("No parcel");
-        page.awaitText("problems", "The rollback of ship.*9 failed on web-2: .*The bank is down");
+        page.awaitText("problems", "The rollback of ship.*9 failed on web-2\\. .*The bank is down");
         page.clickAndConfirm("problems");
         page.awaitText("outcome", "failed again");
         page.awaitText("problems", "failed on web-2");
