@@ -28,7 +28,7 @@ final class Shops implements AutoCloseable {
 
     static final String COORDINATED = "coordination.caches.names=prices";
 
-    @EnableAutoConfiguration(excludeName = "com.baomidou.lock.spring.boot.autoconfigure.LockAutoConfiguration")
+    @EnableAutoConfiguration
     @EnableCaching
     static class Application {}
 

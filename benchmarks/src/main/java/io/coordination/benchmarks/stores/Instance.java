@@ -1,6 +1,5 @@
 package io.coordination.benchmarks.stores;
 
-import com.baomidou.lock.spring.boot.autoconfigure.LockAutoConfiguration;
 import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.lock.DistributedLockManager;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ public final class Instance {
 
     private static final AtomicInteger NEXT_NUMBER = new AtomicInteger();
 
-    @EnableAutoConfiguration(exclude = LockAutoConfiguration.class)
+    @EnableAutoConfiguration
     static class Application {}
 
     private final ConfigurableApplicationContext context;
