@@ -284,7 +284,6 @@ public final class Discovery implements AutoCloseable {
     }
 
     private void onStoreFailure(RuntimeException failure) {
-
         problem = "This instance cannot discover new instances until the store is available again."
                 + " Its direct links keep working. " + failure;
         outage.onFailure(failure, time.nanos());

@@ -8,7 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 
 /**
- * Logs the failures of retried work. Isolated failures are normal, so only those that persist count as an outage. Thread-safe.
+ * Logs the failures of retried work. Isolated failures are normal, so only those that persist count as an outage.
+ * Thread-safe.
  *
  * @hidden
  */

@@ -54,6 +54,7 @@ public record JournalReport(
      * @param nextTryIn zero if an attempt is due or running; absent if only an operator can start the next attempt
      * @param problem the reason why the operation is stuck, without the exception message if data is hidden
      * @param unknown whether the operation is waiting for an instance that knows its name and can read its arguments
+     * @param arguments one line for each step to undo; present only for readers of the endpoint {@code stuckoperations}, unless data is hidden
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StuckRow(
@@ -66,11 +67,26 @@ public record JournalReport(
             int tries,
             @IsoText @Nullable Duration nextTryIn,
             @ApplicationData(Kind.EXPLAINED_FAILURE) String problem,
-            boolean unknown) {
+            boolean unknown,
+            @ApplicationData(Kind.CONTENT) @Nullable String arguments) {
 
         static final int MAX_STEPS = 20;
 
-        static StuckRow of(StuckOperation operation) {
+        public StuckRow(
+                String id,
+                String name,
+                String operationId,
+                List<String> steps,
+                String node,
+                Instant startedAt,
+                int tries,
+                @Nullable Duration nextTryIn,
+                String problem,
+                boolean unknown) {
+            this(id, name, operationId, steps, node, startedAt, tries, nextTryIn, problem, unknown, null);
+        }
+
+        static StuckRow of(StuckOperation operation, String arguments) {
             return new StuckRow(
                     operation.id(),
                     operation.name(),
@@ -81,7 +97,8 @@ public record JournalReport(
                     operation.tries(),
                     operation.nextTryIn(),
                     operation.problem(),
-                    operation.isUnknown());
+                    operation.isUnknown(),
+                    arguments);
         }
 
         StuckRow shortened() {
@@ -95,7 +112,12 @@ public record JournalReport(
                     tries,
                     nextTryIn,
                     ReportText.shortened(problem),
-                    unknown);
+                    unknown,
+                    arguments);
+        }
+
+        StuckRow withoutArguments() {
+            return new StuckRow(id, name, operationId, steps, node, startedAt, tries, nextTryIn, problem, unknown);
         }
     }
 }

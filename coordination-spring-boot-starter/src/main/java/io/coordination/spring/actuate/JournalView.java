@@ -6,7 +6,6 @@ import io.coordination.journal.JournalStatus;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
 import io.coordination.spring.internal.monitoring.DataFilter;
 import io.coordination.spring.internal.monitoring.SharedQuery;
-import io.coordination.spring.internal.monitoring.StuckEntry;
 import io.coordination.time.TimeSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ public final class JournalView {
 
     private final DurableOperations operations;
     private final DataFilter filter;
-    private final SharedQuery<List<StuckEntry>> stuck;
+    private final SharedQuery<List<StuckRow>> stuck;
 
     /** @param hideData whether to omit operation ids and exception messages */
     public JournalView(DurableOperations operations, TimeSource time, boolean hideData) {
@@ -38,11 +37,11 @@ public final class JournalView {
      * @hidden
      */
     @Internal
-    public List<StuckEntry> queryStuck(int maxRows) {
+    public List<StuckRow> queryStuck(int maxRows) {
         return operations.stuck(
                 maxRows,
                 (operation, arguments) ->
-                        filter.apply(new StuckEntry(StuckRow.of(operation).shortened(), arguments)));
+                        filter.apply(StuckRow.of(operation, arguments)).shortened());
     }
 
     /**
@@ -51,7 +50,7 @@ public final class JournalView {
      * @hidden
      */
     @Internal
-    public List<StuckEntry> lastRead() {
+    public List<StuckRow> lastRead() {
         return stuck.lastValue();
     }
 
@@ -69,13 +68,13 @@ public final class JournalView {
         if (!operations.isInUse()) {
             return null;
         }
-        SharedQuery.Reading<List<StuckEntry>> reading = stuck.read();
+        SharedQuery.Reading<List<StuckRow>> reading = stuck.read();
         JournalStatus status = operations.status();
         return new JournalReport(
                 status.isCurrent() ? new JournalReport.Now(status.open(), status.stuck(), status.unknown()) : null,
                 new JournalReport.Totals(status.recovered(), status.storedResults(), status.refused()),
                 reading.value().stream()
-                        .map(StuckEntry::row)
+                        .map(StuckRow::withoutArguments)
                         .filter(row -> name == null
                                 || row.name().equals(name)
                                 || row.steps().contains(name))

@@ -7,7 +7,6 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
 import io.coordination.spring.internal.monitoring.DataFilter;
 import io.coordination.spring.internal.monitoring.DatabaseCalls;
-import io.coordination.spring.internal.monitoring.StuckEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -62,7 +61,7 @@ public final class StuckOperationsEndpoint {
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StuckOperations(
-            @Nullable List<StuckEntry> stuck, @Nullable String problem) {}
+            @Nullable List<StuckRow> stuck, @Nullable String problem) {}
 
     /**
      * The result of an action.
@@ -83,9 +82,7 @@ public final class StuckOperationsEndpoint {
         return calls.read(
                 () -> new StuckOperations(
                         operations.stuck(
-                                maxRows,
-                                (operation, arguments) ->
-                                        filter.apply(new StuckEntry(StuckRow.of(operation), arguments))),
+                                maxRows, (operation, arguments) -> filter.apply(StuckRow.of(operation, arguments))),
                         null),
                 problem -> new StuckOperations(null, problem));
     }

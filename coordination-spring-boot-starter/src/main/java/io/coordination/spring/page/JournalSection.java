@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.spring.actuate.JournalReport;
 import io.coordination.spring.actuate.JournalReport.StuckRow;
 import io.coordination.spring.internal.monitoring.Phrases;
-import io.coordination.spring.internal.monitoring.StuckEntry;
 import io.coordination.spring.internal.monitoring.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
@@ -19,13 +18,14 @@ import org.jspecify.annotations.Nullable;
  * The rows and problems of durable operations. They are the same on all instances, so only the instance that serves the
  * dashboard reads them.
  *
+ * @param entries the stuck operations of the report, with their arguments
  * @param showsArguments whether the endpoint {@code stuckoperations} can be read over HTTP
  * @param node the node id of this instance, which also runs the actions
  * @param token the action token; null if actions are disabled
  */
 record JournalSection(
         JournalReport report,
-        List<StuckEntry> entries,
+        List<StuckRow> entries,
         boolean showsArguments,
         String node,
         @Nullable String token) {
@@ -58,12 +58,11 @@ record JournalSection(
         return new Rows(report.now(), entries.stream().map(this::toRow).toList());
     }
 
-    Stuck toRow(StuckEntry entry) {
-        StuckRow row = entry.row();
+    Stuck toRow(StuckRow row) {
         return new Stuck(
                 row.id(),
                 Phrases.operation(row.name(), row.operationId()),
-                showsArguments ? entry.arguments() : null,
+                showsArguments ? row.arguments() : null,
                 row.node(),
                 row.startedAt().toString(),
                 row.tries(),
@@ -102,7 +101,7 @@ record JournalSection(
         StuckRow row = found.row();
         Map<String, String> details = new LinkedHashMap<>();
         entries.stream()
-                .filter(entry -> showsArguments && entry.row().id().equals(row.id()))
+                .filter(entry -> showsArguments && entry.id().equals(row.id()))
                 .flatMap(entry -> Stream.ofNullable(entry.arguments()))
                 .forEach(arguments -> details.put("Arguments", arguments));
         details.put("Started", row.startedAt() + " on " + row.node());

@@ -5,10 +5,10 @@ import io.coordination.durable.StoredDeadLetter;
 import io.coordination.durable.TopicProgress;
 import io.coordination.durable.internal.TopicReader;
 import io.coordination.spring.actuate.DurableReport.StoredDeadLetterRow;
+import io.coordination.spring.actuate.JournalReport.StuckRow;
 import io.coordination.spring.actuate.JournalView;
 import io.coordination.spring.internal.monitoring.DataFilter;
 import io.coordination.spring.internal.monitoring.MessageContent;
-import io.coordination.spring.internal.monitoring.StuckEntry;
 import io.coordination.timer.internal.StoredTimer;
 import java.util.HashSet;
 import java.util.List;
@@ -97,7 +97,7 @@ final class StoredSearch {
     }
 
     void findStuckOperations(JournalView journal, JournalSection section) {
-        List<StuckEntry> rows = isAbandoned ? List.of() : journal.queryStuck(MAX_SCANNED_OPERATIONS);
+        List<StuckRow> rows = isAbandoned ? List.of() : journal.queryStuck(MAX_SCANNED_OPERATIONS);
         rows.stream()
                 .map(section::toRow)
                 .filter(row -> search.isIn(row.operation(), row.arguments(), row.problem()))

@@ -21,8 +21,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
@@ -38,6 +41,7 @@ import org.springframework.context.event.EventListener;
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("integration")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MessagesTests {
 
     private static final PublishOptions HANDLED = PublishOptions.defaults()
@@ -107,6 +111,7 @@ class MessagesTests {
     }
 
     @Test
+    @Order(1) // Later dead letters with the same cause are only counted
     void deadLetterIsLoggedOnceAndPublishedAsEvent(CapturedOutput output) throws Exception {
         MessageId id = publish("box-a", new Sale("poison", 13));
         publish("box-a", new Sale("A-12", 7));
