@@ -1,13 +1,10 @@
 package io.coordination.docs;
 
-import static io.coordination.journal.DurableOperationException.Reason.OTHER_ARGUMENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.docs.ExampleFixture.Order;
 import io.coordination.docs.ExampleFixture.Receipt;
-import io.coordination.journal.DurableOperationException;
-import io.coordination.operation.OperationRejectedException;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
@@ -26,8 +23,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.http.ProblemDetail;
-import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -75,12 +70,6 @@ class IdempotencyKeyTests {
         @PostMapping("/orders")
         Receipt order(@RequestHeader("Idempotency-Key") UUID key, @RequestBody Order order, Principal user) {
             return checkout.charge(user.getName() + "/" + key, order); // has id = "#key" and durable = true
-        }
-
-        @ExceptionHandler({OperationRejectedException.class, DurableOperationException.class})
-        ProblemDetail refused(RuntimeException refusal) {
-            boolean isReused = refusal instanceof DurableOperationException e && e.reason() == OTHER_ARGUMENTS;
-            return ProblemDetail.forStatus(isReused ? 422 : 409);
         }
     }
 

@@ -92,7 +92,7 @@ class InlineCodeTests {
         "guides/locks.md, NoSuchLease",
         "guides/locks.md, Lease.noSuchMethod",
         "integrations/reactive.md, DefaultTransitionContext",
-        "internals/decisions.md, DefaultTransitionContext.of",
+        "internals/locks.md, DefaultTransitionContext.of",
         "internals/wire.md, StripedLockManager"
     })
     void wrongNameIsFound(String page, String name) {

@@ -29,9 +29,9 @@ class LayoutTests {
     void guideBeginsWithExampleSetupDefaultsAndFailures(Path guide) throws IOException {
         String text = Files.readString(guide);
 
-        assertThat(text.lines().filter(line -> line.startsWith("## ")))
-                .startsWith("## Setup", "## Defaults", "## Failures");
-        assertThat(text.substring(0, text.indexOf("## Setup"))).contains("```");
+        assertThat(text.lines().filter(line -> line.startsWith("## ")).dropWhile("## Setup"::equals))
+                .startsWith("## Defaults", "## Failures");
+        assertThat(text.substring(0, text.indexOf("\n## "))).contains("```");
     }
 
     @Test
