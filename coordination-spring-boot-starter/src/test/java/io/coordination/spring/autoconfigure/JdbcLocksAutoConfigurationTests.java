@@ -19,6 +19,7 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.autoconfigure.internal.startup.CoordinationFailureAnalyzer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -329,9 +330,11 @@ class JdbcLocksAutoConfigurationTests {
                 .run(failedApp -> assertThat(failedApp)
                         .getFailure()
                         .rootCause()
-                        .isInstanceOfSatisfying(
-                                InvalidConfigurationPropertyValueException.class,
-                                e -> assertThat(e.getReason()).contains("MODE=Oracle", "coordination.store=local")));
+                        .isInstanceOfSatisfying(InvalidConfigurationPropertyValueException.class, e -> {
+                            var report = new CoordinationFailureAnalyzer().analyze(e);
+                            assertThat(report.getDescription()).contains("MODE=Oracle", "coordination.store=local");
+                            assertThat(report.getAction()).contains("coordination.store");
+                        }));
     }
 
     @Test

@@ -20,7 +20,10 @@ public final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<T
         SetupException setup = findCause(failure, SetupException.class);
         CoordinationException cause = findCause(failure, CoordinationException.class);
         if (setup != null) {
-            return new FailureAnalysis(setup.getMessage(), null, setup);
+            return new FailureAnalysis(
+                    setup.getReason(),
+                    "Fix the problem described above. See the property " + setup.getName() + ".",
+                    setup);
         } else if (cause instanceof LinkException) {
             return new FailureAnalysis(
                     String.valueOf(cause.getMessage()),
