@@ -235,6 +235,16 @@ class StateTimeoutsTests {
         });
     }
 
+    @Test
+    void shorterTimeoutWaitsForTheOldTimer() {
+        DataSource database = Server.H2.createDatabase();
+        deploy(database, "PT3H", this::start);
+        deploy(database, "PT2H", () -> {
+            assertAfterMinutes(170, Status.RESERVED, 1);
+            assertAfterMinutes(10, Status.EXPIRED, 11);
+        });
+    }
+
     private void deploy(DataSource database, String expiry, Runnable test) {
         try (Shop version = Shop.start(
                 database,
