@@ -330,14 +330,16 @@ final class ResourceLock {
             // The hint of a new waiter may overtake the grant
             newStoreLease.recordContention(true, now);
         }
+        // After an outage, the rest of the lease may be too short for its first renewal
+        boolean isTooLate = !storeRequest.isOutstanding(request) && newStoreLease.isInLastThird(now);
         storeRequest = null;
         Waiter first = Objects.requireNonNull(waiters.queue.peek(), "a request must have a waiter");
-        if (newStoreLease.isExpired(now)) {
+        if (isTooLate || newStoreLease.isExpired(now)) {
             withdraw(request, now);
             // A released ticket is never reused.
             first.ticket = tickets.next(now);
             storeRequest = new StoreRequest(first);
-            storeRequest.onFailed(new TimeoutException("the grant arrived after its lease had expired"), now);
+            storeRequest.onFailed(new TimeoutException("the grant arrived too late to use its lease"), now);
             onAttemptFailed(now);
         } else if (!first.options.lease().equals(request.lease())) {
             // The lease was requested by an earlier waiter, which needed a different duration and has left.

@@ -49,6 +49,10 @@ final class StoreLease {
         return now.nanosSince(leaseStart) >= usableNanos();
     }
 
+    boolean isInLastThird(Moment now) {
+        return now.nanosSince(leaseStart) > lease.toNanos() / 3 * 2;
+    }
+
     long deadline() {
         return leaseStart.nanos() + usableNanos();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
 import java.time.Duration;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** Scripted tests for waiters: when requests are sent to the store, and how the waiters are notified. */
@@ -85,6 +86,49 @@ class WaiterRequestTests extends ScriptedLockTestSupport {
                 .isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
         assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
         assertThat(lock.waiters.queue).isEmpty();
+    }
+
+    @Test
+    void nearlyExpiredGrantAfterTimeoutIsReplaced() {
+        LeaseRequest late = timeOutAttempt();
+        nowMillis += 20_001;
+
+        lock.onAcquireResponse(late, grantedAnswer(late, false), now());
+
+        assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
+        lock.onReleaseResponse(takeSingle(Effect.Release.class).ticket(), new ReleaseAnswer.Released(), now());
+        LeaseRequest next = takeSingle(Effect.Acquire.class).request();
+        lock.onAcquireResponse(next, grantedAnswer(next, false), now());
+        Grant grant = takeSingle(Effect.DeliverGrant.class).grant();
+        assertThat(grant.storeLease.remaining(now())).isGreaterThan(LEASE.minusSeconds(1));
+    }
+
+    @Test
+    void grantAfterTimeoutIsUsedWhileOneThirdOfItsLeaseRemains() {
+        LeaseRequest late = timeOutAttempt();
+        nowMillis += 20_000;
+
+        lock.onAcquireResponse(late, grantedAnswer(late, false), now());
+
+        assertThat(effectsOfType(Effect.DeliverGrant.class)).hasSize(1);
+    }
+
+    @Test
+    void slowGrantOfShortLeaseIsUsed() {
+        lock.acquire(NO_WAIT.withLease(Duration.ofSeconds(1)), HOLDER, now());
+        LeaseRequest slow = takeSingle(Effect.Acquire.class).request();
+        nowMillis += 800;
+
+        lock.onAcquireResponse(slow, grantedAnswer(slow, false), now());
+
+        assertThat(effectsOfType(Effect.DeliverGrant.class)).hasSize(1);
+    }
+
+    private LeaseRequest timeOutAttempt() {
+        lock.acquire(LONG_WAIT, HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
+        lock.onAcquireResponse(request, new AcquireAnswer.Unknown(new TimeoutException()), now());
+        return request;
     }
 
     @Test
