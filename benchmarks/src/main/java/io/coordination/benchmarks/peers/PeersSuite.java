@@ -83,7 +83,7 @@ public final class PeersSuite {
                         + " and without TLS. It includes fencing tokens, renewal and a first-come, first-served"
                         + " queue.",
                 "When several clients of one instance are waiting, the lease is handed from one to the"
-                        + " next without a message, each with its own token, up to eight times before another"
+                        + " next without a message, each with its own token, up to 16 times before another"
                         + " waiting instance gets its turn. `RedisLockRegistry` lets only one client per"
                         + " instance contact the server; with the other implementations, each client sends its"
                         + " own requests.",
