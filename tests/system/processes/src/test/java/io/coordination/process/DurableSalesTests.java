@@ -42,7 +42,7 @@ class DurableSalesTests {
         try (TicketShop shop = new TicketShop("durable-sales", TicketSales.Durable.class, 3, dataDirectory)) {
             shop.start(SEED);
             // A short run needs one takeover that does not depend on the seed
-            shop.beginFault(ServerFault.LONG_PAUSE, shop.servers.get(0));
+            shop.beginFault(ServerFault.LONG_PAUSE, List.of(shop.servers.get(0)));
             await(
                     "another process undoes a sale of the paused process",
                     () -> shop.records.countRefundsDuringPause() > 0);
@@ -77,9 +77,7 @@ class DurableSalesTests {
     void nextInstanceUndoesSalesAfterAllWereKilled() throws Exception {
         try (TicketShop shop = new TicketShop("all-killed", TicketSales.Durable.class, 2, dataDirectory)) {
             shop.start(SEED);
-            for (TicketServer server : shop.servers) {
-                shop.beginFault(ServerFault.KILL, server);
-            }
+            shop.beginFault(ServerFault.KILL, shop.servers);
             assertThat(shop.records.violations()).containsKey(SalesRecords.UNSETTLED_CHARGES);
 
             TicketServer restartedServer = shop.servers.get(0);

@@ -101,9 +101,7 @@ final class RandomFaults {
     private void run(PlannedFault plannedFault) throws IOException, InterruptedException {
         plannedFault.servers().forEach(TicketServer::awaitSales);
         Thread.sleep(plannedFault.delayBefore().toMillis());
-        for (TicketServer server : plannedFault.servers()) {
-            shop.beginFault(plannedFault.fault(), server);
-        }
+        shop.beginFault(plannedFault.fault(), plannedFault.servers());
         Thread.sleep(plannedFault.length().toMillis());
         for (TicketServer server : plannedFault.servers()) {
             shop.endFault(plannedFault.fault(), server);

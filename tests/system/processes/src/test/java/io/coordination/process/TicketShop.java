@@ -15,11 +15,14 @@ final class TicketShop implements AutoCloseable {
     /** No check requires a lease to stay valid, so the lease may be shorter than a pause of the test machine. */
     static final Duration LEASE = Duration.ofSeconds(2);
 
+    private static final Duration PAYMENTS_TIMEOUT = Duration.ofSeconds(90);
+
     final List<TicketServer> servers;
     final SalesRecords records;
 
     private final Applications applications;
     private final Buyers buyers;
+    private final int paymentsPort;
 
     /**
      * Starts the database.
@@ -31,7 +34,8 @@ final class TicketShop implements AutoCloseable {
         RestartablePostgres postgres = new RestartablePostgres(dataDirectory);
         // Allocate ports after the database's port, which is not yet bound
         Ports ports = new Ports(postgres.port());
-        applications = new Applications(name, postgres::start, settings(salesClass, ports.next()));
+        paymentsPort = ports.next();
+        applications = new Applications(name, postgres::start, settings(salesClass, paymentsPort));
         servers = Stream.generate(() -> new TicketServer(applications, ports.next(), postgres.port()))
                 .limit(serverCount)
                 .toList();
@@ -50,9 +54,19 @@ final class TicketShop implements AutoCloseable {
         servers.forEach(TicketServer::awaitSales);
     }
 
-    void beginFault(ServerFault fault, TicketServer server) throws IOException, InterruptedException {
-        fault.begin(server);
-        records.recordFaultStart(fault, server.node());
+    /**
+     * Begins the fault while each of the servers has a sale that is charged and has no ticket yet. At a random moment, a
+     * server may have nothing to undo.
+     */
+    void beginFault(ServerFault fault, List<TicketServer> affectedServers) throws IOException, InterruptedException {
+        for (TicketServer server : affectedServers) {
+            Http.call(paymentsPort, PAYMENTS_TIMEOUT, PaymentService.HOLD_REQUEST, server.node());
+        }
+        for (TicketServer server : affectedServers) {
+            records.recordFaultStart(fault, server.node());
+            fault.begin(server);
+            Http.call(paymentsPort, PAYMENTS_TIMEOUT, PaymentService.RELEASE_REQUEST, server.node());
+        }
     }
 
     void endFault(ServerFault fault, TicketServer server) throws IOException, InterruptedException {
