@@ -152,12 +152,17 @@
             </dependency>
             <dependency>
                 <groupId>io.coordination</groupId>
+                <artifactId>coordination-test-support</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.coordination</groupId>
                 <artifactId>coordination-spring-boot-starter</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>
-                <artifactId>archunit-junit5</artifactId>
+                <artifactId>archunit</artifactId>
                 <version>${archunit.version}</version>
             </dependency>
             <dependency>
@@ -718,6 +723,11 @@
                         <configuration>
                             <!-- A release cannot be withdrawn, so a maintainer confirms it in the Central Portal -->
                             <autoPublish>false</autoPublish>
+                            <!-- The starter's tests need them, so they are part of the build -->
+                            <excludeArtifacts>
+                                <artifact>coordination-tests</artifact>
+                                <artifact>coordination-test-support</artifact>
+                            </excludeArtifacts>
                         </configuration>
                     </plugin>
                 </plugins>

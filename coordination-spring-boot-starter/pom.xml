@@ -22,10 +22,8 @@
     </licenses>
 
     <properties>
-        <!-- Much of the time is spent waiting for servers and leases -->
-        <test.processes>3</test.processes>
-        <!-- The quick tests rarely wait, and each JVM must load Spring -->
-        <test.quick-processes>2</test.quick-processes>
+        <!-- One JVM works while the other waits. Each further one would load Spring and start the servers again. -->
+        <test.processes>2</test.processes>
         <!-- The tests of stomp and spring wait most, so they run first, beside the simulations -->
         <surefire.runOrder>reversealphabetical</surefire.runOrder>
         <!-- "none" reuses the classes of an earlier build; see scripts/test -->
@@ -348,6 +346,11 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>io.coordination</groupId>
+            <artifactId>coordination-test-support</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-test</artifactId>
             <scope>test</scope>
@@ -448,7 +451,7 @@
         </dependency>
         <dependency>
             <groupId>com.tngtech.archunit</groupId>
-            <artifactId>archunit-junit5</artifactId>
+            <artifactId>archunit</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -531,7 +534,8 @@
                     <execution>
                         <id>default-test</id>
                         <configuration>
-                            <forkCount>${test.quick-processes}</forkCount>
+                            <!-- The quick tests rarely wait -->
+                            <forkCount>1</forkCount>
                         </configuration>
                     </execution>
                 </executions>
@@ -566,6 +570,8 @@
             <properties>
                 <!-- "true" only builds this module, for the system tests of the modules that depend on it -->
                 <test.skip-starter>false</test.skip-starter>
+                <!-- Much of the time is spent waiting for outages and leases -->
+                <test.processes>3</test.processes>
             </properties>
             <dependencies>
                 <dependency>
@@ -621,7 +627,7 @@
                         </executions>
                     </plugin>
                     <plugin>
-                        <!-- The system tests start their servers with the classes of these tests -->
+                        <!-- Some system tests use fixtures of these tests that depend on the starter -->
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-jar-plugin</artifactId>
                         <executions>

@@ -11,7 +11,7 @@
 
     <artifactId>coordination-test</artifactId>
 
-    <name>Coordination: test support</name>
+    <name>Coordination: test kit</name>
     <description>Simulator, contract suites for stores and channels, and a JUnit extension</description>
 
     <licenses>

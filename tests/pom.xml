@@ -13,9 +13,10 @@
     <packaging>pom</packaging>
 
     <name>Coordination: tests</name>
-    <description>Modules that contain only tests, and are not published</description>
+    <description>Modules that serve only the tests, and are not published</description>
 
     <modules>
+        <module>support</module>
         <module>core</module>
         <module>compatibility</module>
     </modules>

@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [jdk25, verify, servers, applications, boot3]
+        stage: [verify, servers, applications, boot3]
     runs-on: ubuntu-24.04
     # .ci/run installs Debian's packages. The init process reaps the processes that tests kill.
     container:

@@ -32,6 +32,11 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>io.coordination</groupId>
+            <artifactId>coordination-test-support</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-actuator</artifactId>
             <scope>test</scope>
@@ -156,30 +161,6 @@
                         <arg>-Xlint:-classfile</arg>
                     </compilerArgs>
                 </configuration>
-                <executions>
-                    <execution>
-                        <!-- The servers of the starter's tests. A dependency on its test jar would break -Dmaven.test.skip. -->
-                        <id>compile-servers</id>
-                        <phase>process-test-resources</phase>
-                        <goals>
-                            <goal>testCompile</goal>
-                        </goals>
-                        <configuration>
-                            <compileSourceRoots>
-                                <compileSourceRoot>${project.basedir}/../../coordination-spring-boot-starter/src/test/java</compileSourceRoot>
-                            </compileSourceRoots>
-                            <testIncludes>
-                                <testInclude>**/process/*.java</testInclude>
-                                <testInclude>**/DatabaseProcess.java</testInclude>
-                                <testInclude>**/FreePort.java</testInclude>
-                                <testInclude>**/MariaDb.java</testInclude>
-                                <testInclude>**/Postgres.java</testInclude>
-                                <testInclude>**/RealRedis.java</testInclude>
-                                <testInclude>**/RedisCluster.java</testInclude>
-                            </testIncludes>
-                        </configuration>
-                    </execution>
-                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -201,7 +182,7 @@
             <properties>
                 <skipTests>false</skipTests>
                 <groups>system</groups>
-                <excludedGroups />
+                <excludedGroups>soak</excludedGroups>
                 <surefire.reportNameSuffix>system</surefire.reportNameSuffix>
                 <test.processes>1</test.processes>
             </properties>
@@ -221,7 +202,9 @@
                         <artifactId>maven-surefire-plugin</artifactId>
                         <configuration>
                             <classpathDependencyExcludes>
-                                <classpathDependencyExclude>io.coordination:*</classpathDependencyExclude>
+                                <classpathDependencyExclude>io.coordination:coordination-core</classpathDependencyExclude>
+                                <classpathDependencyExclude>io.coordination:coordination-test</classpathDependencyExclude>
+                                <classpathDependencyExclude>io.coordination:coordination-spring-boot-starter</classpathDependencyExclude>
                             </classpathDependencyExcludes>
                             <additionalClasspathElements>
                                 <additionalClasspathElement>${project.basedir}/released/${record}/coordination-core.jar</additionalClasspathElement>

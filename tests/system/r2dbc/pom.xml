@@ -27,14 +27,12 @@
         </dependency>
         <dependency>
             <groupId>io.coordination</groupId>
-            <artifactId>coordination-spring-boot-starter</artifactId>
-            <version>${project.version}</version>
-            <type>test-jar</type>
+            <artifactId>coordination-test</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>io.coordination</groupId>
-            <artifactId>coordination-test</artifactId>
+            <artifactId>coordination-test-support</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

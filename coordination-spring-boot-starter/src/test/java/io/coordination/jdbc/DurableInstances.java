@@ -24,6 +24,7 @@ import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.message.PlainPayloadCodec;
+import io.coordination.support.server.MySql;
 import io.coordination.time.Scheduler;
 import io.coordination.time.Scheduler.Scheduled;
 import java.time.Duration;

@@ -9,6 +9,7 @@ import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.support.server.MySql;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;

@@ -2,7 +2,7 @@ package io.coordination.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.redis.RealRedis;
+import io.coordination.support.server.RealRedis;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.ProcessId;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.MessageId;
-import io.coordination.test.internal.contract.InboxContract;
+import io.coordination.support.contract.InboxContract;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;

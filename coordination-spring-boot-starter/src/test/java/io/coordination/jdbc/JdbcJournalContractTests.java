@@ -6,7 +6,7 @@ import io.coordination.journal.Intent;
 import io.coordination.journal.Journal;
 import io.coordination.journal.Progress;
 import io.coordination.lock.Resource;
-import io.coordination.test.internal.contract.JournalContract;
+import io.coordination.support.contract.JournalContract;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.coordination.jdbc;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.journal.Journal;
 import io.coordination.journal.JournalSettings;
-import io.coordination.test.internal.contract.JournalUnderTest;
+import io.coordination.support.contract.JournalUnderTest;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;

@@ -16,7 +16,7 @@ import io.coordination.jdbc.internal.message.JdbcListenerTypes;
 import io.coordination.jdbc.internal.message.JdbcTopicLog;
 import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.jdbc.internal.schema.TableFormat;
-import io.coordination.test.internal.contract.DurableStoreUnderTest;
+import io.coordination.support.contract.DurableStoreUnderTest;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,5 +1,8 @@
 package io.coordination.jdbc;
 
+import io.coordination.support.server.MariaDb;
+import io.coordination.support.server.MySql;
+import io.coordination.support.server.Postgres;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.coordination.annotation.WithLock;
+import io.coordination.spring.autoconfigure.EnableStarter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,13 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Runs two instances with default settings. With a database, they share a pool of ten connections. */
+/** Runs two instances with default settings. They share a pool of ten connections. */
 @Timeout(120)
 @Tag("integration")
 class LocksUnderLoadTests {
@@ -32,7 +32,14 @@ class LocksUnderLoadTests {
     final StoreBackedInstances instances = new StoreBackedInstances();
 
     @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
+    @EnableStarter(
+            with = {
+                "DataSourceTransactionManager",
+                "Transaction",
+                "Metrics",
+                "CompositeMeterRegistry",
+                "SimpleMetricsExport"
+            })
     @Import(Carts.class)
     static class Shop {}
 
@@ -46,8 +53,8 @@ class LocksUnderLoadTests {
 
     @ParameterizedTest
     @StoreSource(
-            value = {"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"},
-            embeddedOnly = {"POSTGRESQL", "REDIS"})
+            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
+            embeddedOnly = "POSTGRESQL")
     void locksAreGrantedWhileThePoolIsExhausted(String store) throws Exception {
         List<ConfigurableApplicationContext> contexts = Stream.of("a", "b")
                 .map(node -> instances.start(store, List.of(Shop.class), "--coordination.node-id=" + node))

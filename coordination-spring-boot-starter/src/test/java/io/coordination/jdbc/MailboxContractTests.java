@@ -2,8 +2,8 @@ package io.coordination.jdbc;
 
 import io.coordination.ProcessId;
 import io.coordination.discovery.Mailbox;
-import io.coordination.redis.RealRedis;
 import io.coordination.redis.RedisMailbox;
+import io.coordination.support.server.RealRedis;
 import io.coordination.test.MailboxContract;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import io.coordination.support.server.MariaDb;
+import io.coordination.support.server.MySql;
+import io.coordination.support.server.Postgres;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;

@@ -1,6 +1,9 @@
 package io.coordination.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.support.server.MariaDb;
+import io.coordination.support.server.MySql;
+import io.coordination.support.server.Postgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

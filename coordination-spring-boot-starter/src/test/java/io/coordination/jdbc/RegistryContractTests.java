@@ -2,8 +2,8 @@ package io.coordination.jdbc;
 
 import io.coordination.discovery.NodeIdReservations;
 import io.coordination.discovery.Registry;
-import io.coordination.redis.RealRedis;
 import io.coordination.redis.RedisRegistry;
+import io.coordination.support.server.RealRedis;
 import io.coordination.test.RegistryContract;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

@@ -58,7 +58,7 @@ class ShippedScriptsTests {
     @MethodSource("io.coordination.jdbc.ReleasedTablesTests#releases")
     void scriptsCreateSameTablesAsReleasedJar(String release) throws IOException {
         String scripts = generator.releases().stream()
-                .limit(generator.releases().indexOf(release) + 1)
+                .takeWhile(knownRelease -> knownRelease.compareTo(release) <= 0)
                 .map(knownRelease -> generator.statements(knownRelease, "h2"))
                 .collect(Collectors.joining());
         try (FileSystem jar = releaseJar(release)) {

@@ -3,6 +3,7 @@ package io.coordination.jdbc;
 import io.coordination.ProcessId;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.lock.SharedWakeUps;
+import io.coordination.support.server.MySql;
 import io.coordination.test.BlockingStoreUnderTest;
 import io.coordination.test.StoreUnderTest;
 import java.lang.reflect.InvocationTargetException;

@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import io.coordination.redis.RealRedis;
+import io.coordination.support.server.RealRedis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

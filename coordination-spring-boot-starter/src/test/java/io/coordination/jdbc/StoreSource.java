@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
-import io.coordination.process.ServerProgram;
+import io.coordination.support.server.Databases;
+import io.coordination.support.server.ServerProgram;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 /**
  * Supplies the stores for a parameterized test. {@code mvn verify} runs the test on the embedded servers, which do not
  * include MySQL. The system tests run it again on the {@linkplain ServerProgram installed servers}, which do not
- * include H2 and MariaDB.
+ * include H2 and MariaDB. The tests of Spring start applications, so their {@link Databases} may be reduced.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @ArgumentsSource(StoreSource.Provider.class)
@@ -37,9 +38,15 @@ public @interface StoreSource {
                     ? Stream.concat(Stream.of("H2", "MARIADB"), Stream.of(source.embeddedOnly()))
                             .toList()
                     : List.of("MYSQL");
+            boolean startsApplications =
+                    context.getRequiredTestClass().getName().startsWith("io.coordination.spring.");
+            boolean isReduced = startsApplications
+                    && Databases.areReduced()
+                    && Stream.of(source.value()).anyMatch(row -> row.startsWith("POSTGRESQL"));
             return Stream.of(source.value())
                     .map(row -> row.split(", "))
                     .filter(row -> !excluded.contains(row[0]))
+                    .filter(row -> !isReduced || !List.of("H2", "MARIADB").contains(row[0]))
                     .map(row -> Arguments.of((Object[]) row));
         }
     }

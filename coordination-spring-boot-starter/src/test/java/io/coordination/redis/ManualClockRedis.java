@@ -1,6 +1,7 @@
 package io.coordination.redis;
 
 import io.coordination.ProcessId;
+import io.coordination.support.server.RealRedis;
 import io.coordination.test.BlockingStoreUnderTest;
 import io.coordination.test.StoreUnderTest;
 import java.lang.reflect.InvocationTargetException;

@@ -11,6 +11,7 @@ import io.coordination.lock.LeaseStore;
 import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
+import io.coordination.support.server.RealRedis;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;

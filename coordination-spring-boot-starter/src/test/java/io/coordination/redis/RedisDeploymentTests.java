@@ -9,6 +9,7 @@ import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import io.coordination.state.StoredState;
+import io.coordination.support.server.RealRedis;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.List;

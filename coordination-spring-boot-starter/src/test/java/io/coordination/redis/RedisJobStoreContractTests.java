@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.job.JobStore;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Row;
+import io.coordination.support.server.RealRedis;
 import io.coordination.test.JobStoreContract;
 import java.time.Duration;
 import java.util.EnumMap;

@@ -13,6 +13,7 @@ import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
 import io.coordination.spring.internal.lock.RedisLockRuntime;
+import io.coordination.support.server.RealRedis;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

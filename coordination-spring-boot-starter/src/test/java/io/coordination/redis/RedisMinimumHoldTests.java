@@ -3,6 +3,7 @@ package io.coordination.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.spring.adapter.MinimumHoldCases;
+import io.coordination.support.server.RealRedis;
 import io.coordination.test.StoreUnderTest;
 import io.coordination.time.Moment;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
+import io.coordination.support.server.RealRedis;
 import io.coordination.test.SharedStateStoreContract;
 import java.time.Duration;
 import java.util.UUID;

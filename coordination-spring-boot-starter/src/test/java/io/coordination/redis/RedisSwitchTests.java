@@ -16,6 +16,7 @@ import io.coordination.spring.internal.lock.RedisLockRuntime;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import io.coordination.store.StoreProvider;
+import io.coordination.support.server.RealRedis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -54,7 +54,8 @@ class BadInputTests {
         assertThat(validClient.next()).isEqualTo(new Frame.Acknowledged(1));
         dialer.close();
         hub.close();
-        assertThat(output.getAll())
+        // An earlier test's repeated failures are counted in a line that may appear ten seconds later
+        assertThat(output.getAll().replaceAll(".* more with the same cause.*", ""))
                 .doesNotContain("\tat io.coordination")
                 .doesNotContain("\tat org.springframework")
                 .doesNotContain("SEVERE")

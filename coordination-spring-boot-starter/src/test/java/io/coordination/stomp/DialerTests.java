@@ -8,6 +8,7 @@ import io.coordination.channel.Destination;
 import io.coordination.channel.Frame;
 import io.coordination.channel.Greeting;
 import io.coordination.channel.LinkException;
+import io.coordination.support.server.FreePort;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

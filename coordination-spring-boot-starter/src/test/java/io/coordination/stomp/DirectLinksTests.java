@@ -3,6 +3,7 @@ package io.coordination.stomp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.coordination.support.server.FreePort;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;

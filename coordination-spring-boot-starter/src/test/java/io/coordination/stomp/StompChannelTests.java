@@ -3,6 +3,7 @@ package io.coordination.stomp;
 import io.coordination.channel.Transport;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.support.server.FreePort;
 import io.coordination.test.ChannelContract;
 import io.coordination.test.ChannelsUnderTest;
 import io.coordination.time.Scheduler;

@@ -4,12 +4,12 @@ import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coordination.jdbc.Postgres;
 import io.coordination.journal.DurableOperation;
 import io.coordination.journal.DurableOperationException;
 import io.coordination.journal.DurableOperations;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationBody;
+import io.coordination.support.server.Postgres;
 import io.coordination.test.network.Wire;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.HttpResponse;

@@ -3,7 +3,7 @@ package io.coordination.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.discovery.Registry;
-import io.coordination.redis.RealRedis;
+import io.coordination.support.server.RealRedis;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

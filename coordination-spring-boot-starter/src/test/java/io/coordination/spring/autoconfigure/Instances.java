@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
-import io.coordination.redis.RealRedis;
+import io.coordination.support.server.RealRedis;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;

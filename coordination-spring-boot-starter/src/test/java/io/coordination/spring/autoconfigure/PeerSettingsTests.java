@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coordination.channel.Channel;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import io.coordination.lock.Resource;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
 import io.coordination.spring.autoconfigure.LinkBundles.Trust;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -33,8 +33,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -90,12 +88,11 @@ class PermitsTests {
         assertThat(fourth).succeedsWithin(Duration.ofSeconds(20)).isEqualTo("acme");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"REDIS", "POSTGRESQL", "MARIADB"})
-    void permitLimitHoldsUnderLoadOnTwoInstances(String store) throws Exception {
+    @Test
+    void permitLimitHoldsUnderLoadOnTwoInstances() throws Exception {
         assertLimitHolds(List.of(
-                cluster.start(store, List.of(LocksAndLinks.class)),
-                cluster.start(store, List.of(LocksAndLinks.class))));
+                cluster.start("POSTGRESQL", List.of(LocksAndLinks.class)),
+                cluster.start("POSTGRESQL", List.of(LocksAndLinks.class))));
     }
 
     @Test

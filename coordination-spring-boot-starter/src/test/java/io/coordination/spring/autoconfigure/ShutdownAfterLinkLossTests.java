@@ -6,7 +6,7 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PublishOptions;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import io.coordination.test.network.Wire;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.coordination.jdbc.Postgres;
 import io.coordination.jdbc.UnknownDataSource;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.schema.Feature;
@@ -21,6 +20,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateDefinition;
+import io.coordination.support.server.Postgres;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

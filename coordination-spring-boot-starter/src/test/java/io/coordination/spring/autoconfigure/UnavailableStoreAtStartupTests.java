@@ -7,7 +7,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import io.coordination.test.network.Wire;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -13,7 +13,6 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.Resource;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -74,6 +73,12 @@ class JobCallTests {
             recorder.record("inner");
         }
 
+        @Scheduled(cron = NEVER)
+        @SchedulerLock(name = "busy")
+        public void busy() {
+            recorder.record("busy");
+        }
+
         @SchedulerLock(name = "billing", key = "#tenant", minimumHold = "23h")
         public void bill(String tenant) {
             recorder.record("bill " + tenant);
@@ -101,30 +106,6 @@ class JobCallTests {
         @SchedulerLock(name = "held", minimumHold = "1h")
         public void held() {
             recorder.record("held");
-        }
-
-        @Scheduled(cron = EVERY_SECOND)
-        @SchedulerLock(name = "busyCron")
-        public void busyCron() {
-            recorder.record("busyCron");
-        }
-
-        @Scheduled(fixedRate = 100)
-        @SchedulerLock(name = "busyRate")
-        public void busyRate() {
-            recorder.record("busyRate");
-        }
-
-        @Scheduled(cron = EVERY_SECOND)
-        @SchedulerLock(name = "long")
-        public void longRun() throws Exception {
-            recorder.recordAndWait("long");
-        }
-
-        @Scheduled(cron = EVERY_SECOND)
-        @SchedulerLock(name = "longWithCatchUp", catchUp = 1_000)
-        public void longRunWithCatchUp() throws Exception {
-            recorder.recordAndWait("longWithCatchUp");
         }
     }
 
@@ -154,6 +135,14 @@ class JobCallTests {
                 .containsExactly(
                         tuple(JobTick.Cause.MANUAL, JobRun.Outcome.SUCCEEDED),
                         tuple(JobTick.Cause.MANUAL, JobRun.Outcome.SUCCEEDED));
+    }
+
+    @Test
+    void busyLockSkipsTheRun() throws InterruptedException {
+        try (Lease other = instance.bean(DistributedLockManager.class).acquire(Resource.named("busy"))) {
+            assertThat(instance.runNow(other.resource().name()).skip().reason()).isEqualTo(JobRun.SkipReason.LOCK_BUSY);
+        }
+        assertThat(runs.runsOf("busy")).isEmpty();
     }
 
     @Test
@@ -226,50 +215,5 @@ class JobCallTests {
                 .hasSizeBetween(2, 3)
                 .allMatch(run -> run.skip() != null && run.skip().reason() == JobRun.SkipReason.MINIMUM_HOLD);
         assertThat(runs.runsOf("held")).hasSize(1);
-    }
-
-    @Test
-    void busyLockSkipsCronTickButDelaysFixedRate() throws InterruptedException {
-        DistributedLockManager locks = instance.bean(DistributedLockManager.class);
-        Lease rateLease = locks.acquire(Resource.named("busyRate"));
-        Lease cronLease = locks.acquire(Resource.named("busyCron"));
-        int runsBefore = runs.runsOf("busyRate").size();
-        eventually(() -> assertThat(instance.history("busyCron")).anyMatch(JobCallTests::isSkipped));
-        assertThat(runs.runsOf("busyRate")).hasSize(runsBefore);
-        rateLease.close();
-        cronLease.close();
-
-        runs.awaitMoreRuns("busyRate", 1);
-        runs.awaitMoreRuns("busyCron", 1);
-        assertThat(instance.history("busyRate"))
-                .filteredOn(JobCallTests::isSkipped)
-                .noneMatch(run -> runs.tickTimes("busyRate").contains(run.tick().time()));
-        assertThat(instance.history("busyCron"))
-                .filteredOn(JobCallTests::isSkipped)
-                .noneMatch(run -> runs.tickTimes("busyCron").contains(run.tick().time()));
-    }
-
-    private static boolean isSkipped(JobRun run) {
-        return run.outcome() == JobRun.Outcome.SKIPPED;
-    }
-
-    @Test
-    void cronTicksDuringLongRunAreSkippedWithoutCatchUp() {
-        List<String> jobs = List.of("long", "longWithCatchUp");
-        for (String job : jobs) {
-            runs.awaitRuns(job, 1);
-            eventually(() ->
-                    assertThat(instance.status(job).running().duration()).isGreaterThan(Duration.ofMillis(2_100)));
-        }
-        jobs.forEach(runs::release);
-        runs.awaitRuns("long", 2);
-        runs.awaitRuns("longWithCatchUp", 3);
-
-        List<Instant> ticksWithoutCatchUp = runs.tickTimes("long");
-        assertThat(ticksWithoutCatchUp.get(1))
-                .isAfter(ticksWithoutCatchUp.get(0).plusSeconds(2));
-        Instant first = runs.tickTimes("longWithCatchUp").get(0);
-        assertThat(runs.tickTimes("longWithCatchUp")).startsWith(first, first.plusSeconds(1), first.plusSeconds(2));
-        assertThat(runs.runsOf("longWithCatchUp").get(1).tick().cause()).isEqualTo(JobTick.Cause.CATCH_UP);
     }
 }

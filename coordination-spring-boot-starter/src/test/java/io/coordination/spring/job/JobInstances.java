@@ -3,12 +3,12 @@ package io.coordination.spring.job;
 import static io.coordination.spring.TestEnvironment.overriding;
 
 import io.coordination.jdbc.JobDatabases;
-import io.coordination.redis.RealRedis;
 import io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import io.coordination.spring.autoconfigure.JdbcLocksAutoConfiguration;
 import io.coordination.spring.autoconfigure.JobsAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
+import io.coordination.support.server.RealRedis;
 import io.coordination.test.network.Wire;
 import java.time.Clock;
 import java.time.Duration;

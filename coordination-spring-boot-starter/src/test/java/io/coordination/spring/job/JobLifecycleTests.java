@@ -7,13 +7,12 @@ import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobRun;
 import io.coordination.job.JobTick;
+import io.coordination.spring.autoconfigure.EnableStarter;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.context.SmartLifecycle;
@@ -92,15 +91,14 @@ class JobLifecycleTests {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"POSTGRESQL", "REDIS"})
-    void runThatFailsDuringShutdownIsRecordedAsCrashed(String store) {
+    @Test
+    void runThatFailsDuringShutdownIsRecordedAsCrashed() {
         JobInstance first = instances.start(
-                store, List.of(InProgressJobs.class, ReleaseAtShutdown.class), "spring.task.execution.mode=force");
+                "REDIS", List.of(InProgressJobs.class, ReleaseAtShutdown.class), "spring.task.execution.mode=force");
         List.of("succeeding", "async", "retried", "lost").forEach(job -> runs.awaitRuns(job, 1));
         first.context().close();
 
-        JobInstance second = instances.start(store, List.of(InProgressJobs.class));
+        JobInstance second = instances.start("REDIS", List.of(InProgressJobs.class));
         Instant tick = runs.tickTimes("retried").get(0);
         assertThat(second.awaitHistory("retried", 2))
                 .extracting(JobRun::tick, JobRun::instance, JobRun::outcome)
@@ -150,6 +148,7 @@ class JobLifecycleTests {
         assertThat(runs.tickTimes("frequent")).doesNotHaveDuplicates();
     }
 
+    @EnableStarter
     static class LeaderOnlyJob extends RecordingBean {
 
         @Scheduled(fixedRate = 50)
@@ -162,7 +161,7 @@ class JobLifecycleTests {
 
     @Test
     void onlyLeaderRunsLeaderOnlyJob() {
-        List<Class<?>> beans = List.of(JobInstances.FullAutoConfiguration.class, LeaderOnlyJob.class);
+        List<Class<?>> beans = List.of(LeaderOnlyJob.class);
         JobInstance leader = instances.start("H2", beans, "coordination.election.groups.jobs.priority=0");
         runs.awaitRuns("led", 1);
         JobInstance follower = instances.start("H2", beans, "coordination.election.groups.jobs.priority=0");

@@ -8,7 +8,7 @@ import io.coordination.annotation.SchedulerLock;
 import io.coordination.jdbc.JobDatabases;
 import io.coordination.job.JobNotStartedException;
 import io.coordination.job.JobRun;
-import io.coordination.redis.RealRedis;
+import io.coordination.support.server.RealRedis;
 import io.coordination.test.network.Wire;
 import java.net.URI;
 import java.sql.Connection;

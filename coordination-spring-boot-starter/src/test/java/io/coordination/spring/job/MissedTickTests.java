@@ -32,7 +32,7 @@ class MissedTickTests {
             recorder.record("punctual");
         }
 
-        @Scheduled(cron = EVERY_SECOND)
+        @Scheduled(fixedRate = 50)
         @SchedulerLock(name = "clock")
         public void clock() {
             recorder.record("clock");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -71,13 +72,33 @@ class OncePerTickTests {
         }
     }
 
+    static class Daily extends RecordingBean {
+
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "daily")
+        public void daily() {
+            recorder.record("daily");
+        }
+    }
+
+    /** One real tick for each further store. The simulation of jobs covers the rules of schedules. */
     @ParameterizedTest
     @StoreSource(
-            value = {"POSTGRESQL", "MARIADB", "MYSQL", "REDIS"},
-            embeddedOnly = {"POSTGRESQL", "REDIS"})
-    void eachTickRunsOnceWhileInstancesStartAndStop(String store) {
+            value = {"MARIADB", "MYSQL", "REDIS"},
+            embeddedOnly = "REDIS")
+    void tickIsRecordedInTheStore(String store) {
+        JobInstance instance = instances.start(store, List.of(Daily.class));
+
+        assertThat(instance.awaitHistory("daily", 1))
+                .extracting(JobRun::tick, JobRun::outcome)
+                .containsExactly(tuple(runs.runsOf("daily").get(0).tick(), JobRun.Outcome.SUCCEEDED));
+        assertThat(instance.jobs().warning()).isEmpty();
+    }
+
+    @Test
+    void eachTickRunsOnceWhileInstancesStartAndStop() {
         List<JobInstance> started = Stream.of("-5m", "0s", "5m")
-                .map(skew -> instances.start(store, List.of(Jobs.class), "clock.skew=" + skew))
+                .map(skew -> instances.start("POSTGRESQL", List.of(Jobs.class), "clock.skew=" + skew))
                 .toList();
         JobInstance last = started.get(2);
         runs.awaitMoreRuns("cron", 2);

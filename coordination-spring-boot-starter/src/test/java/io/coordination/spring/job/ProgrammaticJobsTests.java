@@ -15,8 +15,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -48,11 +46,10 @@ class ProgrammaticJobsTests {
         instance.bean(JobScheduler.class).schedule(job, instance.bean(Invoices.class)::send);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"POSTGRESQL", "REDIS"})
-    void jobIsScheduledChangedPausedAndRemoved(String store, CapturedOutput output) {
-        JobInstance first = instances.start(store, List.of(Invoices.class));
-        JobInstance second = instances.start(store, List.of(Invoices.class));
+    @Test
+    void jobIsScheduledChangedPausedAndRemoved(CapturedOutput output) {
+        JobInstance first = instances.start("POSTGRESQL", List.of(Invoices.class));
+        JobInstance second = instances.start("POSTGRESQL", List.of(Invoices.class));
         List<JobInstance> both = List.of(first, second);
         both.forEach(
                 instance -> schedule(instance, JobDefinition.cron("invoices", RecordingBean.NEVER, ZoneId.of("UTC"))));

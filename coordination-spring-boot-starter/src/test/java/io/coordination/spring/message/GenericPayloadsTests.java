@@ -75,10 +75,20 @@ class GenericPayloadsTests {
     @MethodSource("subtypes")
     void subtypeRoundTripsInEveryContainer(Class<?> declared, Object value) throws Exception {
         TypedPayload unwrapped = new TypedPayload(value, declared);
-        for (TypedPayload outer : unwrapped.wrapInEveryContainer()) {
-            assertRoundTrip(outer);
-            for (TypedPayload nested : outer.wrapInEveryContainer()) {
-                assertRoundTrip(nested);
+        for (TypedPayload wrapped : unwrapped.wrapInEveryContainer()) {
+            assertRoundTrip(wrapped);
+        }
+    }
+
+    @Test
+    void subtypeRoundTripsInEveryPairOfContainers() throws Exception {
+        for (TypedPayload unwrapped : List.of(
+                new TypedPayload(new Card("17"), Payment.class),
+                new TypedPayload(new ArrayWrapped.One(1), ArrayWrapped.class))) {
+            for (TypedPayload inner : unwrapped.wrapInEveryContainer()) {
+                for (TypedPayload nested : inner.wrapInEveryContainer()) {
+                    assertRoundTrip(nested);
+                }
             }
         }
     }

@@ -11,6 +11,7 @@ import io.coordination.journal.ValueCodec;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.autoconfigure.EnableStarter;
 import io.coordination.test.VirtualTime;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -20,7 +21,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -71,6 +71,6 @@ class JournalMetersTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
+    @EnableStarter(with = {"DataSource", "DataSourceTransactionManager", "Jackson"})
     static class Application {}
 }

@@ -4,8 +4,8 @@ import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
-import io.coordination.redis.RealRedis;
 import io.coordination.redis.RedisWakeUps;
+import io.coordination.support.server.RealRedis;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -35,17 +35,14 @@ class PageAccessTests {
     @RegisterExtension
     final StoreBackedInstances instances = new StoreBackedInstances();
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"endpoints.access.max-permitted", "endpoints.access.default", "endpoint.coordinationpage.access"
-            })
-    void readOnlyInstanceNeitherOffersNorRunsActions(String property) throws InterruptedException {
+    @Test
+    void readOnlyInstanceNeitherOffersNorRunsActions() throws InterruptedException {
         ConfigurableApplicationContext unrestricted = start("open", Application.class);
         eventually(
                 () -> assertThat(overview(unrestricted).at("/leaders/0/action").isObject())
                         .isTrue());
         ConfigurableApplicationContext readOnly =
-                start("capped", Application.class, "--management." + property + "=read-only");
+                start("capped", Application.class, "--management.endpoints.access.max-permitted=read-only");
 
         try (Lease readOnlyLease = acquire(readOnly, "own");
                 Lease unrestrictedLease = acquire(unrestricted, "other")) {

@@ -3,8 +3,8 @@ package io.coordination.spring.websocket;
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.redis.RealRedis;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
+import io.coordination.support.server.RealRedis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

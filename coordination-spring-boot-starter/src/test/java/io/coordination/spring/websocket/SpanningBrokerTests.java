@@ -2,7 +2,7 @@ package io.coordination.spring.websocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

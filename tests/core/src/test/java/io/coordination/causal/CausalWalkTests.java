@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.coordination.Mutant;
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +41,7 @@ class CausalWalkTests {
     @Test
     void allProcessesHandleAllMessagesInCausalOrder() {
         long firstSeed = Long.getLong("walk.seed", 0);
-        long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 60);
+        long seeds = Long.getLong("walk.seed") != null ? 1 : Seeds.outOf(60);
         Map<String, Long> counts = new TreeMap<>();
         ListAppender<ILoggingEvent> loggedFailures = new ListAppender<>();
         loggedFailures.start();
@@ -54,7 +55,7 @@ class CausalWalkTests {
         runtimeLogger.detachAppender(loggedFailures);
         assertThat(loggedFailures.list).isEmpty();
         System.out.println("causal walks: " + seeds + " seeds, " + counts);
-        if (seeds > 1) {
+        if (seeds > 1 && !Seeds.areReduced()) {
             assertThat(scalePerThousandSeeds(counts, seeds))
                     .allSatisfy((event, count) ->
                             assertThat(count).as(event).isGreaterThan(MIN_COUNTS.getOrDefault(event, 0L)));
@@ -77,6 +78,7 @@ class CausalWalkTests {
     }
 
     @Test
+    @Tag("mutations")
     void keepingPhaseOfEarlierLinkCausesViolation() {
         assertThat(Mutant.of(Broadcast.class, "remoteProcess.phase = null;", "")
                         .run(() -> SimulateMessages.findViolation(2742)))

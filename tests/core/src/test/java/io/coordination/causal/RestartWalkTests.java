@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ class RestartWalkTests {
     @Test
     void gracefulRestartsCauseNoMessageLossOrDelay() {
         long firstSeed = Long.getLong("walk.seed", 0);
-        long seedCount = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", SEEDS);
+        long seedCount = Long.getLong("walk.seed") != null ? 1 : Seeds.outOf(SEEDS);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
             RestartWalk walk = new RestartWalk(seed);

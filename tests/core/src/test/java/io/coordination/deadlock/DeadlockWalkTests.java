@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import io.coordination.lock.DeadlockSearch;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("integration")
 class DeadlockWalkTests {
 
-    private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
+    private static final int SEEDS = Seeds.outOf(200);
 
     @Test
     void eachDeadlockIsBrokenWithExactlyOneVictim() {

@@ -3,6 +3,7 @@ package io.coordination.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
+import io.coordination.Seeds;
 import io.coordination.channel.Member;
 import io.coordination.channel.MemberState;
 import io.coordination.discovery.SimulatedCluster.SimulatedInstance;
@@ -171,7 +172,7 @@ class DiscoveryTests {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("walk.seeds", 4));
+        return LongStream.range(0, Seeds.outOf(4));
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("integration")
 class DurableWalkTests {
 
-    private static final int SEEDS = Integer.getInteger("walk.seeds", 150);
+    private static final int SEEDS = Seeds.outOf(150);
 
     @Test
     void messagesAreHandledOnceInKeyOrderBeforeDeletion() {

@@ -2,6 +2,7 @@ package io.coordination.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,7 @@ class ElectionWalkTests {
     @Test
     void atMostOneLeaderUnderRandomFaults() {
         long firstSeed = Long.getLong("walk.seed", 0);
-        long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 100);
+        long seeds = Long.getLong("walk.seed") != null ? 1 : Seeds.outOf(100);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             ElectionWalk walk = new ElectionWalk(seed, ElectionWalk.InjectedDefect.NONE);

@@ -3,6 +3,7 @@ package io.coordination.evening;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 class BoxOfficeSimulationTests {
 
-    private static final long SEEDS = Long.getLong("walk.seeds", 40);
+    private static final long SEEDS = Seeds.outOf(40);
 
     /** The minimum event counts per 100 seeds. */
     private static final Map<String, Long> MIN_COUNTS =

@@ -216,12 +216,13 @@ final class JobMutations {
     private static Stream<Mutation> pauseMutations() {
         return Stream.of(
                 new Mutation(
-                        "a call that has waited for its thread ignores a pause",
-                        "a tick is claimed during a pause",
-                        Mutant.of(
-                                JobStateMachine.class,
-                                "timetable.isEmpty() || state.isPaused()",
-                                "timetable.isEmpty()")),
+                                "a call that has waited for its thread ignores a pause",
+                                "a tick is claimed during a pause",
+                                Mutant.of(
+                                        JobStateMachine.class,
+                                        "timetable.isEmpty() || state.isPaused()",
+                                        "timetable.isEmpty()"))
+                        .foundBySeed(122),
                 new Mutation(
                         "a resume leaves the cursors as they are",
                         "a tick of a pause is caught up",

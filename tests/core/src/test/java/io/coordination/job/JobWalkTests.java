@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("integration")
 class JobWalkTests {
 
-    private static final int SEEDS = Integer.getInteger("walk.seeds", 48);
+    private static final int SEEDS = Seeds.outOf(48);
     private static final int YEARS = Integer.getInteger("walk.years", 1);
 
     /**
@@ -55,6 +56,9 @@ class JobWalkTests {
         Map<String, Integer> counts = runWalks(Scenario::dense, SEEDS);
 
         assertOccurred(counts, 50 * SEEDS, Stream.of("runs", "on-time ticks"));
+        if (Seeds.areReduced()) {
+            return;
+        }
         assertOccurred(
                 counts,
                 SEEDS,

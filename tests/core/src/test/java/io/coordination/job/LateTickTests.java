@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@link JobSettings#runsMissedTick} in virtual time. */
+/** Tests in virtual time which ticks run late, and which are skipped. */
 class LateTickTests {
 
     private static final JobIdentity BILLING = new JobIdentity("billing", "billing", Set.of(), true);
@@ -64,5 +64,43 @@ class LateTickTests {
         jobs.advanceSeconds(190);
 
         assertThat(ticks).containsExactly(ticks.get(0), ticks.get(0).plusSeconds(120));
+    }
+
+    @Test
+    void ticksDuringARunAreCaughtUpOnRequest() {
+        jobs.settings = jobs.settings.withCatchUp(10);
+        List<Instant> ticks = jobs.add(jobs.start("first"), BILLING, EVERY_MINUTE, () -> Duration.ofSeconds(70));
+
+        jobs.advanceSeconds(240);
+
+        Instant first = ticks.get(0);
+        assertThat(ticks).startsWith(first, first.plusSeconds(60), first.plusSeconds(120));
+    }
+
+    @Test
+    void busyLockSkipsACronTick() {
+        jobs.isLockBusy = true;
+        List<Instant> ticks = jobs.add(jobs.start("first"), BILLING, EVERY_MINUTE);
+        jobs.advanceSeconds(90);
+
+        jobs.isLockBusy = false;
+        jobs.advanceSeconds(5);
+        assertThat(ticks).isEmpty();
+
+        jobs.advanceSeconds(55);
+        assertThat(ticks).hasSize(1);
+    }
+
+    @Test
+    void fixedRateGoesOnAfterABusyLock() {
+        jobs.isLockBusy = true;
+        List<Instant> ticks = jobs.add(jobs.start("first"), BILLING, new Schedule.FixedRate(Duration.ofMinutes(1)));
+        jobs.advanceSeconds(90);
+        assertThat(ticks).isEmpty();
+
+        jobs.isLockBusy = false;
+        jobs.advanceSeconds(60);
+
+        assertThat(ticks).isNotEmpty().doesNotHaveDuplicates();
     }
 }

@@ -20,6 +20,9 @@ final class VirtualJobs {
     final VirtualTime time = new VirtualTime();
     final JobStore store = new LocalJobStore(time);
     JobSettings settings = JobSettings.of(Duration.ofSeconds(30));
+    /** While this is true, each call finds the lock of its job busy. */
+    boolean isLockBusy;
+
     private int owners;
 
     JobRegistry start(String node) {
@@ -45,7 +48,9 @@ final class VirtualJobs {
                 Duration.ZERO,
                 firing -> execute(() -> {
                     JobTick tick = firing.begin(unlimited);
-                    if (tick != null) {
+                    if (tick != null && isLockBusy) {
+                        Object stored = firing.end(JobCallResult.NotRun.LOCK_BUSY);
+                    } else if (tick != null) {
                         ticks.add(tick.time());
                         Object end = time.at(time.nanos() + duration.get().toNanos(), () -> {
                             Object stored = firing.end(new JobCallResult.Ran(null));

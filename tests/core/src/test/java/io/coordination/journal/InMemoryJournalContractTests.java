@@ -1,8 +1,8 @@
 package io.coordination.journal;
 
+import io.coordination.support.contract.JournalContract;
+import io.coordination.support.contract.JournalUnderTest;
 import io.coordination.test.VirtualTime;
-import io.coordination.test.internal.contract.JournalContract;
-import io.coordination.test.internal.contract.JournalUnderTest;
 import java.time.Duration;
 
 /** Runs the contract of the JDBC journal against the tables on which the simulations run. */

@@ -30,9 +30,10 @@ final class JournalMutations {
                         KEPT_STEP_UNDONE + "|" + LATE_COMMIT,
                         Mutant.of(Attempt.class, "(verdict == Verdict.OPEN || verdict == Verdict.SUCCESS)", "true")),
                 new Mutation(
-                        "an owner does not wait for the end of its transaction",
-                        KEPT_STEP_UNDONE + "|" + LATE_COMMIT,
-                        Mutant.of(RunningAttempt.class, "journal.isEnding(rootId())", "false")),
+                                "an owner does not wait for the end of its transaction",
+                                KEPT_STEP_UNDONE + "|" + LATE_COMMIT,
+                                Mutant.of(RunningAttempt.class, "journal.isEnding(rootId())", "false"))
+                        .foundBySeed(120),
                 new Mutation(
                         "a success sent with its commit is assumed never to arrive late",
                         KEPT_STEP_UNDONE + "|" + LATE_COMMIT,

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.fail;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 @Tag("integration")
 class JournalWalkTests {
 
-    private static final int SEEDS = Integer.getInteger("walk.seeds", 100);
+    private static final int SEEDS = Seeds.outOf(100);
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.coordination.operation");
 
     @BeforeAll

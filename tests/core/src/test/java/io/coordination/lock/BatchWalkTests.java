@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class BatchWalkTests {
 
-    private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
+    private static final int ALL_SEEDS = 200;
+
+    private static final int SEEDS = Seeds.outOf(ALL_SEEDS);
 
     @Test
     void invariantsHoldForAllSeeds() {
@@ -48,7 +51,7 @@ class BatchWalkTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void mutationIsDetected(Mutation mutation) {
-        mutation.assertDetectedWithin(SEEDS, seed -> new BatchWalk(seed, new TreeMap<>()).run());
+        mutation.assertDetectedWithin(ALL_SEEDS, seed -> new BatchWalk(seed, new TreeMap<>()).run());
     }
 
     static Stream<Mutation> mutations() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -22,7 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LockWalkTests {
 
     /** At least three times the number of seeds needed to detect any mutation. */
-    private static final int SEEDS = Integer.getInteger("walk.seeds", 500);
+    private static final int ALL_SEEDS = 500;
+
+    private static final int SEEDS = Seeds.outOf(ALL_SEEDS);
 
     /** Two overlapping leases are detected either directly or through their tokens. */
     private static final String OVERLAP_VIOLATION = "two holders.*|.*does not rise";
@@ -80,7 +83,7 @@ class LockWalkTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void mutationIsDetected(Mutation mutation) {
-        mutation.assertDetectedWithin(SEEDS, seed -> new Walk(seed, new TreeMap<>(), false).run());
+        mutation.assertDetectedWithin(ALL_SEEDS, seed -> new Walk(seed, new TreeMap<>(), false).run());
     }
 
     static Stream<Mutation> mutations() {

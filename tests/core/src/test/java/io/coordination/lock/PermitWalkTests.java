@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("integration")
 class PermitWalkTests {
 
-    private static final int SEEDS = Integer.getInteger("walk.seeds", 300);
+    private static final int SEEDS = Seeds.outOf(300);
 
     @Test
     void invariantsHoldInEveryInterleaving() {
@@ -42,7 +43,7 @@ class PermitWalkTests {
     @MethodSource("mutations")
     void mutationIsDetected(Mutation mutation) {
         // The search ends at the first violation, which few walks reach for some mutations
-        mutation.assertDetectedWithin(10 * SEEDS, seed -> new PermitWalk(seed, new TreeMap<>()).run());
+        mutation.assertDetectedWithin(3_000, seed -> new PermitWalk(seed, new TreeMap<>()).run());
     }
 
     static Stream<Mutation> mutations() {

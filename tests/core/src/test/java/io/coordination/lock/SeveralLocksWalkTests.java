@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ class SeveralLocksWalkTests {
     @Test
     void callAcquiresAllKeysOrNoneUnderFaults() {
         long firstSeed = Long.getLong("walk.seed", 0);
-        long seedCount = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 100);
+        long seedCount = Long.getLong("walk.seed") != null ? 1 : Seeds.outOf(100);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
             SeveralLocksWalk walk = new SeveralLocksWalk(seed);

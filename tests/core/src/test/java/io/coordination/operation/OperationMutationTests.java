@@ -18,7 +18,7 @@ class OperationMutationTests {
     @MethodSource("mutations")
     void mutationIsDetected(Mutation mutation) {
         mutation.assertDetectedWithin(
-                OperationWalkTests.SEEDS, seed -> new OperationWalk(seed, new TreeMap<>(), false).run());
+                OperationWalkTests.ALL_SEEDS, seed -> new OperationWalk(seed, new TreeMap<>(), false).run());
     }
 
     static Stream<Mutation> mutations() {

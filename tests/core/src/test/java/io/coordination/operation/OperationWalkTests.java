@@ -3,6 +3,7 @@ package io.coordination.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +17,9 @@ import org.junit.jupiter.api.Test;
 class OperationWalkTests {
 
     /** At least three times the number of seeds needed to detect each of the {@link OperationMutations}. */
-    static final int SEEDS = Integer.getInteger("walk.seeds", 600);
+    static final int ALL_SEEDS = 600;
+
+    private static final int SEEDS = Seeds.outOf(ALL_SEEDS);
 
     @Test
     void randomHistoriesSatisfyAllInvariants() {

@@ -76,7 +76,7 @@ class ExploreTests {
     }
 
     @Test
-    @Tag("system")
+    @Tag("soak")
     void reductionsPreserveAllObservableStates() {
         for (ExplorationBounds bounds :
                 List.of(SHORT_LEASE, SHORT_LEASE.withTicks(0).withRecoveryMode(Recovery.Mode.READ_OR_WAIT))) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -23,7 +24,7 @@ class VoterWalkTests {
     void concurrentUpdatesAreNeverLost() {
         Long fixedSeed = Long.getLong("walk.seed");
         List<VoterWalk> walks = new ArrayList<>();
-        (fixedSeed == null ? LongStream.range(0, Integer.getInteger("walk.seeds", 200)) : LongStream.of(fixedSeed))
+        (fixedSeed == null ? LongStream.range(0, Seeds.outOf(200)) : LongStream.of(fixedSeed))
                 .forEach(seed -> assertThatCode(() -> walks.add(new VoterWalk(seed).run()))
                         .as("seed %d", seed)
                         .doesNotThrowAnyException());

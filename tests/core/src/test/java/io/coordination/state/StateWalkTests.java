@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ class StateWalkTests {
 
     @Test
     void transitionsAreAtomic() {
-        long seeds = Long.getLong("walk.seeds", 1_000);
+        long seeds = Seeds.outOf(1_000);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = 0; seed < seeds; seed++) {
             StateWalk walk = new StateWalk(seed);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -16,9 +17,8 @@ class TimeoutWalkTests {
 
     @Test
     void reservationExpiresInTimeOrNotAtAll() {
-        List<TimeoutWalk> walks = LongStream.range(0, Long.getLong("walk.seeds", 200))
-                .mapToObj(TimeoutWalk::new)
-                .toList();
+        List<TimeoutWalk> walks =
+                LongStream.range(0, Seeds.outOf(200)).mapToObj(TimeoutWalk::new).toList();
 
         walks.forEach(TimeoutWalk::run);
 

@@ -2,6 +2,7 @@ package io.coordination.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.Seeds;
 import io.coordination.test.simulation.PeerSimulation;
 import io.coordination.test.simulation.SimulationViolation;
 import java.util.List;
@@ -22,7 +23,7 @@ class PeerSimulationTests {
 
     @Test
     void mutualExclusionAndLivenessHoldUnderFaults() {
-        simulate(0, 50);
+        simulate(0, Seeds.outOf(50));
     }
 
     @Test

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.coordination.redis.RealRedis;
 import io.coordination.spring.autoconfigure.EnableStarter;
 import io.coordination.spring.internal.lifecycle.Applications;
+import io.coordination.support.server.RealRedis;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;

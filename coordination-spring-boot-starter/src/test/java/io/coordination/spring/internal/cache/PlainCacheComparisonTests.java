@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.coordination.channel.Channel;
-import io.coordination.redis.RealRedis;
 import io.coordination.spring.internal.lifecycle.Applications;
+import io.coordination.support.server.RealRedis;
 import java.io.IOException;
 import java.io.Serializable;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.coordination.spring.internal.cache;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
-import io.coordination.redis.RealRedis;
+import io.coordination.support.server.RealRedis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.coordination.spring.internal.jpa;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.coordination.jdbc.MariaDb;
-import io.coordination.jdbc.MySql;
-import io.coordination.jdbc.Postgres;
+import io.coordination.support.server.MariaDb;
+import io.coordination.support.server.MySql;
+import io.coordination.support.server.Postgres;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;

@@ -3,8 +3,8 @@ package io.coordination.spring.internal.lifecycle;
 import static io.coordination.spring.TestEnvironment.overriding;
 
 import io.coordination.jdbc.JobDatabases;
-import io.coordination.redis.RealRedis;
 import io.coordination.spring.autoconfigure.EnableStarter;
+import io.coordination.support.server.RealRedis;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.coordination.spring.internal.lifecycle.OnDemandTests.Board;
 import io.coordination.spring.internal.lifecycle.OnDemandTests.Payments;
 import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.message.StoredTopics;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

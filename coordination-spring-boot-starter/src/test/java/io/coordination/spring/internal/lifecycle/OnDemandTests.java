@@ -27,7 +27,7 @@ import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationReport;
 import io.coordination.spring.internal.lock.LockConnections;
 import io.coordination.state.SharedStates;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

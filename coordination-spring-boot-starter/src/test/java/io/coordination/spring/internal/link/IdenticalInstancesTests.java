@@ -24,7 +24,8 @@ import io.coordination.spring.autoconfigure.CoordinationEndpointAutoConfiguratio
 import io.coordination.spring.autoconfigure.CoordinationMessagesAutoConfiguration;
 import io.coordination.spring.autoconfigure.CoordinationStateAutoConfiguration;
 import io.coordination.spring.autoconfigure.LocksAndLinks;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -49,9 +49,6 @@ class IdenticalInstancesTests {
     final StoreBackedInstances fixture = new StoreBackedInstances();
 
     private final List<ConfigurableApplicationContext> instances = fixture.running;
-
-    @EnableAutoConfiguration
-    static class WholeApplication {}
 
     @Import(LocksAndLinks.class)
     @ImportAutoConfiguration({
@@ -87,12 +84,20 @@ class IdenticalInstancesTests {
      * the same way for all stores.
      */
     @ParameterizedTest
-    @StoreSource({"H2, direct", "POSTGRESQL, store", "MARIADB, store", "MYSQL, store", "REDIS, store"})
-    void instancesShareMessagesLeaderAndConnections(String store, String route) {
-        String direct = "--coordination.peers.direct=" + route.equals("direct");
-        start(store, direct);
-        start(store, direct);
-        fixture.start(store, List.of(WholeApplication.class, Shop.class), direct);
+    @StoreSource(
+            value = {
+                "POSTGRESQL, direct, 3",
+                "POSTGRESQL, store, 2",
+                "MARIADB, store, 2",
+                "MYSQL, store, 2",
+                "REDIS, store, 2"
+            },
+            embeddedOnly = {"POSTGRESQL", "REDIS"})
+    void instancesShareMessagesLeaderAndConnections(String store, String route, int count) {
+        while (instances.size() < count) {
+            start(store, "--coordination.peers.direct=" + route.equals("direct"));
+        }
+
         // An instance receives everything published after it starts, even before its links are up
         instances.get(0).getBean(CrossInstanceSynchronizer.class).publish("prices", "4");
         for (var instance : instances) {
@@ -101,14 +106,14 @@ class IdenticalInstancesTests {
         for (var instance : instances) {
             eventually(() -> assertThat(members(instance))
                     .extracting(PeerReport.MemberRow::way)
-                    .containsExactly(route, route));
+                    .isEqualTo(Collections.nCopies(count - 1, route)));
             eventually(() -> assertThat(
                             instance.getBean(ConnectionStateSynchronizer.class).connections())
-                    .hasSize(3));
+                    .hasSize(count));
         }
 
         String largePayload = "9".repeat(MessageSettings.LARGEST_PAYLOAD);
-        CrossInstanceSynchronizer messages = instances.get(2).getBean(CrossInstanceSynchronizer.class);
+        CrossInstanceSynchronizer messages = instances.get(count - 1).getBean(CrossInstanceSynchronizer.class);
         messages.publish("prices", largePayload);
         messages.publish("prices", "5");
         for (var instance : instances) {
@@ -118,7 +123,7 @@ class IdenticalInstancesTests {
 
         instances.remove(0).close();
         instances.forEach(
-                instance -> eventually(() -> assertThat(members(instance)).hasSize(1)));
+                instance -> eventually(() -> assertThat(members(instance)).hasSize(count - 2)));
         awaitOneLeader();
     }
 

@@ -13,11 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.extension.AfterAllCallback;
-import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** One application for each database, which the tests of a class share. */
-final class TimerShops implements AfterAllCallback {
+final class TimerShops implements AutoCloseable {
 
     static final String TOPIC = "expiry";
     static final Duration HOUR = Duration.ofHours(1);
@@ -63,7 +61,7 @@ final class TimerShops implements AfterAllCallback {
     }
 
     @Override
-    public void afterAll(ExtensionContext context) {
+    public void close() {
         shops.values().forEach(Shop::close);
     }
 }

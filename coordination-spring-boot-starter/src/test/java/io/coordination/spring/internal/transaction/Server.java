@@ -1,8 +1,8 @@
 package io.coordination.spring.internal.transaction;
 
-import io.coordination.jdbc.MariaDb;
-import io.coordination.jdbc.MySql;
-import io.coordination.jdbc.Postgres;
+import io.coordination.support.server.MariaDb;
+import io.coordination.support.server.MySql;
+import io.coordination.support.server.Postgres;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.mariadb.jdbc.MariaDbDataSource;

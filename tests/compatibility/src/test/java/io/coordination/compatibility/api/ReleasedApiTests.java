@@ -28,10 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares the types and members of each release with today's. See docs/contributing/compatibility.md. */
+/** Compares the types and members of the latest release with today's. See docs/contributing/compatibility.md. */
 @Tag("integration")
 class ReleasedApiTests {
 
@@ -59,13 +57,11 @@ class ReleasedApiTests {
         }
     }
 
-    static List<Released> releases() {
-        return Released.all();
-    }
+    /** Each release has passed this test against the one before it, so the latest has the API of them all. */
+    @Test
+    void programsOfTheLatestReleaseStillCompileAndLink() {
+        Released release = Released.all().get(Released.all().size() - 1);
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void programsOfTheReleaseStillCompileAndLink(Released release) {
         assertThat(findBreaks(release.jars(), currentJars)).isEmpty();
     }
 

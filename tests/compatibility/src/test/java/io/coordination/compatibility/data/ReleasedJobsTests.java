@@ -34,7 +34,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 
 /**
  * Runs the same job in an application on a release and in an application on the current build, as during a rolling
- * update.
+ * update. That must not skip a release, so the tests of earlier releases are tagged {@code soak}.
  */
 @Tag("system")
 class ReleasedJobsTests {
@@ -53,6 +53,7 @@ class ReleasedJobsTests {
         applications.forEach(ConfigurableApplicationContext::close);
     }
 
+    @Tag("soak")
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "REDIS"})
     void releasedAndCurrentInstancesNeverOverlap(StoreKind kind) throws Exception {
@@ -66,6 +67,7 @@ class ReleasedJobsTests {
     }
 
     @Test
+    @Tag("soak")
     void jobKeepsRunningWithOnlyReleasedTables() throws Exception {
         Store store = StoreKind.POSTGRESQL.create();
         store.createTables(released);
@@ -77,10 +79,8 @@ class ReleasedJobsTests {
 
     static Stream<Arguments> releasesWithTicks() {
         return Stream.of(
-                Arguments.of(Format.THIRD.writer(), "v1", "v1", StoreKind.POSTGRESQL),
-                Arguments.of(Format.THIRD.writer(), "v1", "v1", StoreKind.REDIS),
-                Arguments.of(Format.FOURTH.writer(), "v2", "v2", StoreKind.POSTGRESQL),
-                Arguments.of(Format.FOURTH.writer(), "v1", "v2", StoreKind.REDIS));
+                Arguments.of(Format.latest().writer(), "v2", "v2", StoreKind.POSTGRESQL),
+                Arguments.of(Format.latest().writer(), "v1", "v2", StoreKind.REDIS));
     }
 
     @ParameterizedTest(name = "{0} with {1} beside the current build with {2} in {3}")
@@ -115,6 +115,7 @@ class ReleasedJobsTests {
     }
 
     @Test
+    @Tag("soak")
     void releasedInstanceCannotEraseOrSilentlyIgnorePause() throws Exception {
         Store store = StoreKind.POSTGRESQL.create();
         store.createTables(Format.THIRD.writer());
@@ -133,7 +134,7 @@ class ReleasedJobsTests {
 
     @Test
     void releasedInstanceObeysAndEndsPause() throws Exception {
-        Build release = Format.FOURTH.writer();
+        Build release = Format.latest().writer();
         Store store = StoreKind.POSTGRESQL.create();
         store.createTables(release);
         Job job = new Job();

@@ -19,9 +19,17 @@ class ReleasedReadersTests {
     /** The first test that needs a store creates it, so that a missing server skips only its own tests. */
     private static final Map<Map.Entry<Format, StoreKind>, Store> STORES = new HashMap<>();
 
-    static List<Arguments> cases() {
+    static List<Arguments> latestRelease() {
+        return cases(List.of(Format.latest()));
+    }
+
+    static List<Arguments> earlierReleases() {
+        return cases(Format.earlier());
+    }
+
+    private static List<Arguments> cases(List<Format> formats) {
         List<Arguments> cases = new ArrayList<>();
-        for (Format format : Format.all()) {
+        for (Format format : formats) {
             for (StoreKind kind : StoreKind.values()) {
                 for (Sample sample : Sample.of(kind, format)) {
                     cases.add(Arguments.of(sample, kind, format.writer(), format));
@@ -31,8 +39,17 @@ class ReleasedReadersTests {
         return cases;
     }
 
+    /** A rolling update must not skip a release, so earlier releases are checked only on request. */
+    @Tag("soak")
     @ParameterizedTest(name = "{0} in {1} is readable by {2}")
-    @MethodSource("cases")
+    @MethodSource("earlierReleases")
+    void currentDataIsReadableByEarlierReleases(Sample sample, StoreKind kind, Build release, Format format)
+            throws Exception {
+        currentDataIsReadable(sample, kind, release, format);
+    }
+
+    @ParameterizedTest(name = "{0} in {1} is readable by {2}")
+    @MethodSource("latestRelease")
     void currentDataIsReadable(Sample sample, StoreKind kind, Build release, Format format) throws Exception {
         Store store = STORES.get(Map.entry(format, kind));
         if (store == null) {

@@ -10,7 +10,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
  * The data that one build stores and another build must be able to read. Both builds run this code, so it uses only the
  * API of the first release of its format.
  *
- * <p>The applications of format 3 have the defaults v1. Those of format 4 have v2, except that v1 reads {@link #TIMERS}
+ * <p>The applications of format 3 have the defaults v1. The later ones have v2, except that v1 reads {@link #TIMERS}
  * and writes {@link #PAUSED_LISTENER}, as during a switch of the defaults.
  */
 enum Sample {
@@ -210,7 +210,13 @@ enum Sample {
             4,
             product -> StateSamples.writeTwice(product),
             product -> StateSamples.assertRepeatedWriteIsRecognized(product),
-            RedisConnectionFactory.class);
+            RedisConnectionFactory.class),
+    PAYLOAD_CLASSES(
+            "A backlog with the classes of its payloads",
+            5,
+            product -> PayloadClassesSample.leaveBehind(product),
+            product -> PayloadClassesSample.assertRouted(product),
+            DataSource.class);
 
     private final String description;
     private final int firstFormat;

@@ -1,5 +1,6 @@
 package io.coordination.compatibility.data;
 
+import io.coordination.support.server.Databases;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +22,19 @@ class StoredDataTests {
         for (Format format : Format.all()) {
             for (StoreKind kind : StoreKind.values()) {
                 for (Sample sample : Sample.of(kind, format)) {
-                    cases.add(Arguments.of(sample, format.writer(), kind, format));
+                    if (!Databases.areReduced() || !isSlowVariant(sample, kind)) {
+                        cases.add(Arguments.of(sample, format.writer(), kind, format));
+                    }
                 }
             }
         }
         return cases;
+    }
+
+    /** Most samples after format 3 start applications. */
+    private static boolean isSlowVariant(Sample sample, StoreKind kind) {
+        return (kind == StoreKind.H2 || kind == StoreKind.MARIADB)
+                && !Sample.of(kind, Format.THIRD).contains(sample);
     }
 
     @ParameterizedTest(name = "{0} that {1} wrote in {2} is readable")

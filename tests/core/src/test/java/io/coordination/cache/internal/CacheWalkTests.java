@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("integration")
 class CacheWalkTests {
 
-    private static final int SEEDS = Integer.getInteger("walk.seeds", 300);
+    private static final int SEEDS = Seeds.outOf(300);
 
     @Test
     void noStaleEntryStays() {
@@ -47,13 +48,15 @@ class CacheWalkTests {
                         "&& cacheClearedAt[index(cacheClearedAt, cache)] <= readAt",
                         ""),
                 stale(
-                        "a load survives a clear of all caches",
-                        history,
-                        "&& cacheClearedAt[index(cacheClearedAt, Evictions.ALL)] <= readAt",
-                        ""),
+                                "a load survives a clear of all caches",
+                                history,
+                                "&& cacheClearedAt[index(cacheClearedAt, Evictions.ALL)] <= readAt",
+                                "")
+                        .foundBySeed(481),
                 stale("a load is stored during an eviction", history, "running.contains(slot)", "$0 && false"),
                 stale("an overtaken write stays", history, "!write.isRevoked && writes", "writes"),
-                stale("an overtaken write is readable", history, "overtaken.add(write);", ""));
+                stale("an overtaken write is readable", history, "overtaken.add(write);", "")
+                        .foundBySeed(416));
     }
 
     static Stream<Mutation> transactionMutations() {
@@ -106,12 +109,14 @@ class CacheWalkTests {
                         "if (false)"),
                 stale("other settings are ignored", sources, "notice.settings() != settings", "false"),
                 stale("a failure of discovery is ignored", sources, "now - discoveryFailsSince >= TIMEOUT", "false"),
-                stale("a stop during work counts as complete", CacheCoordinator.class, "isIdle &&", ""),
+                stale("a stop during work counts as complete", CacheCoordinator.class, "isIdle &&", "")
+                        .foundBySeed(330),
                 stale(
-                        "values are stored before the start",
-                        CacheCoordinator.class,
-                        "suspension.clear(Evictions.ALL, ClearReason.PAUSED);",
-                        ""),
+                                "values are stored before the start",
+                                CacheCoordinator.class,
+                                "suspension.clear(Evictions.ALL, ClearReason.PAUSED);",
+                                "")
+                        .foundBySeed(633),
                 stale(
                         "keys of another version are ignored",
                         IncomingEvictions.class,
@@ -164,11 +169,8 @@ class CacheWalkTests {
                         IncomingEvictions.class,
                         "removals.announcer.accept(all);",
                         "removals.removeOrRetry(all, Removals.ALL);"),
-                stale(
-                        "an unconfirmed eviction is not repeated",
-                        update,
-                        "background.addAfter(changes, confirmed);",
-                        ""),
+                stale("an unconfirmed eviction is not repeated", update, "background.addAfter(changes, confirmed);", "")
+                        .foundBySeed(241),
                 stale(
                         "an overtaken write is not awaited",
                         EvictionHistory.class,

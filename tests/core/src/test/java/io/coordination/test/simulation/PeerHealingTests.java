@@ -7,6 +7,7 @@ import static io.coordination.test.simulation.SimulatedCluster.voter;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.Seeds;
 import io.coordination.lock.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ class PeerHealingTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
     private static final long HOLD_NANOS = 50 * NANOS_PER_MILLI;
-    private static final int SEEDS = 60;
+    private static final int SEEDS = Seeds.outOf(60);
 
     /**
      * Returns the time bound. Dead waiters can still be granted the lock until they have been unresponsive for one

@@ -6,6 +6,7 @@ import static io.coordination.test.simulation.SimulatedCluster.NANOS_PER_MILLI;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.Seeds;
 import io.coordination.lock.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,8 @@ class PeerOrderTests {
         int served = 0;
         int outOfOrder = 0;
         long maxOvertakeNanos = 0;
-        for (long seed = 0; seed < 40; seed++) {
+        int seeds = Seeds.outOf(40);
+        for (long seed = 0; seed < seeds; seed++) {
             List<TrackedAcquisition> acquisitions = runRandomRequests(new SplittableRandom(seed), clockSkewMillis);
             served += acquisitions.size();
             for (TrackedAcquisition first : acquisitions) {
@@ -49,7 +51,7 @@ class PeerOrderTests {
         }
         System.out.println("clocks within " + clockSkewMillis + " ms: " + served + " served, " + outOfOrder
                 + " pairs out of order, overtaken by " + maxOvertakeNanos / NANOS_PER_MILLI + " ms at most");
-        assertThat(served).isEqualTo(40 * 5 * PROCESSES);
+        assertThat(served).isEqualTo(seeds * 5 * PROCESSES);
         assertThat(outOfOrder > 0)
                 .as("requests are overtaken only if clocks differ")
                 .isEqualTo(expectsReordering);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.Seeds;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class PeerReleaseTests {
 
     @Test
     void callsOnManyInstancesAreNeverRefused() {
-        LongStream.range(0, SEEDS).forEach(PeerReleaseTests::runCallsOverRandomLinks);
+        LongStream.range(0, Seeds.outOf(SEEDS)).forEach(PeerReleaseTests::runCallsOverRandomLinks);
     }
 
     @Tag("mutations")

@@ -6,6 +6,7 @@ import static io.coordination.test.simulation.SimulatedCluster.voter;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.Seeds;
 import io.coordination.lock.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,7 @@ class PeerSplitTests {
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 500", "5, 0", "5, 500"})
     void splitVotesResolveWithClockSkewAndFiveVoters(int voters, int clockSkewMillis) {
-        for (long seed = 0; seed < 60; seed++) {
+        for (long seed = 0; seed < Seeds.outOf(60); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             SimulatedCluster cluster = new SimulatedCluster(voters);
             int requesters = 2 + random.nextInt(7);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.jdbc.SpringTransactions;
 import io.coordination.migration.Shop.EarlyBean;
-import io.coordination.redis.RealRedis;
 import io.coordination.spring.autoconfigure.AutomaticTables;
 import io.coordination.state.SharedStateStore;
+import io.coordination.support.server.RealRedis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

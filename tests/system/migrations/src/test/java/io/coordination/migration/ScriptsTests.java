@@ -2,8 +2,8 @@ package io.coordination.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.process.ServerProgram;
 import io.coordination.spring.autoconfigure.AutomaticTables;
+import io.coordination.support.server.ServerProgram;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.coordination.migration;
 
-import io.coordination.jdbc.MySql;
-import io.coordination.jdbc.Postgres;
 import io.coordination.jdbc.ScriptGenerator;
 import io.coordination.jdbc.internal.schema.TableChange;
+import io.coordination.support.server.MySql;
+import io.coordination.support.server.Postgres;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;

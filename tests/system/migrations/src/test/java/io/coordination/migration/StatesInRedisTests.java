@@ -2,10 +2,10 @@ package io.coordination.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.redis.RealRedis;
 import io.coordination.redis.RedisStateStore;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
+import io.coordination.support.server.RealRedis;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

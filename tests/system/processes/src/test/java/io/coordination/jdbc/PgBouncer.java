@@ -1,7 +1,7 @@
 package io.coordination.jdbc;
 
-import io.coordination.process.Program;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
+import io.coordination.support.server.Program;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -29,7 +29,7 @@ final class Cluster implements AutoCloseable {
     /** The lease duration for locks, leaders and votes. A renewed lease outlasts a pause of two seconds. */
     static final Duration LEASE = Duration.ofSeconds(4);
 
-    private static final String SEAT = "0";
+    static final String SEAT = "0";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     final List<String> nodes;
@@ -138,7 +138,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Makes an instance acquire the lock of one seat and hold it until the instance receives another command. */
-    private Line holdSeat(String node) {
+    Line holdSeat(String node) {
         child(node).send("hold " + SEAT);
         return child(node).awaitResponse(Kind.GRANTED);
     }

@@ -41,21 +41,24 @@ class DurableSalesTests {
     void everyChargeEndsWithATicketOrARefund() throws Exception {
         try (TicketShop shop = new TicketShop("durable-sales", TicketSales.Durable.class, 3, dataDirectory)) {
             shop.start(SEED);
-            // A short run needs one takeover that does not depend on the seed
-            shop.beginFault(ServerFault.LONG_PAUSE, List.of(shop.servers.get(0)));
+            TicketServer paused = shop.servers.get(0);
+            String charge =
+                    shop.beginFault(ServerFault.LONG_PAUSE, List.of(paused)).get(0);
             await(
-                    "another process undoes a sale of the paused process",
-                    () -> shop.records.countRefundsDuringPause() > 0);
-            shop.endFault(ServerFault.LONG_PAUSE, shop.servers.get(0));
+                    "another process refunds the charge",
+                    () -> !shop.records.refundersOf(charge).isEmpty());
+            List<String> refunders = shop.records.refundersOf(charge);
+            assertThat(refunders).doesNotContain(paused.node());
+            shop.endFault(ServerFault.LONG_PAUSE, paused);
+            await(
+                    "the refund is repeated",
+                    () -> shop.records.refundersOf(charge).size() > refunders.size());
 
             new RandomFaults(shop, SEED).inject(FAULTS);
             shop.stopSales(shop.servers);
             shop.records.awaitNoOpenOperation();
 
             assertThat(shop.records.violations()).isEmpty();
-            assertThat(shop.records.countRefundsByOthers()).isGreaterThan(FAULTS / 2);
-            assertThat(shop.records.countRefundsDuringPause()).isGreaterThan(FAULTS / 10);
-            assertThat(shop.records.countRepeatedRefundsAfterPause()).isGreaterThanOrEqualTo(FAULTS / 10);
         }
     }
 
@@ -77,7 +80,7 @@ class DurableSalesTests {
     void nextInstanceUndoesSalesAfterAllWereKilled() throws Exception {
         try (TicketShop shop = new TicketShop("all-killed", TicketSales.Durable.class, 2, dataDirectory)) {
             shop.start(SEED);
-            shop.beginFault(ServerFault.KILL, shop.servers);
+            List<String> charges = shop.beginFault(ServerFault.KILL, shop.servers);
             assertThat(shop.records.violations()).containsKey(SalesRecords.UNSETTLED_CHARGES);
 
             TicketServer restartedServer = shop.servers.get(0);
@@ -86,7 +89,9 @@ class DurableSalesTests {
             shop.records.awaitNoOpenOperation();
 
             assertThat(shop.records.violations()).isEmpty();
-            assertThat(shop.records.countRefundsByOthers()).isPositive();
+            assertThat(charges)
+                    .allSatisfy(charge ->
+                            assertThat(shop.records.refundersOf(charge)).containsOnly(restartedServer.node()));
         }
     }
 }

@@ -14,7 +14,6 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
-import io.coordination.redis.RealRedis;
 import io.coordination.redis.RedisLeaseStore;
 import io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
@@ -22,6 +21,7 @@ import io.coordination.spring.autoconfigure.CoordinationElectionAutoConfiguratio
 import io.coordination.spring.autoconfigure.CoordinationMessagesAutoConfiguration;
 import io.coordination.spring.autoconfigure.CoordinationOperationsAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
+import io.coordination.support.server.RealRedis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

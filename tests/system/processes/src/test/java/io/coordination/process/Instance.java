@@ -59,8 +59,9 @@ class Instance {
             BoxOffice boxOffice,
             Ledger ledger,
             Reporter reporter,
-            @Value("${process.seed}") long seed) {
-        return new Load(locks, boxOffice, ledger, reporter, seed);
+            @Value("${process.seed}") long seed,
+            @Value("${process.workers:3}") int workerCount) {
+        return new Load(locks, boxOffice, ledger, reporter, seed, workerCount);
     }
 
     @Bean

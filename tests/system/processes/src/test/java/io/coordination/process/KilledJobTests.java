@@ -5,7 +5,7 @@ import static io.coordination.process.SchedulingInstance.PLAIN;
 import static io.coordination.process.SchedulingInstance.RELIABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.redis.RealRedis;
+import io.coordination.support.server.RealRedis;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

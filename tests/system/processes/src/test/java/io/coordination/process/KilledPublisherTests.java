@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -22,6 +23,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** One process is repeatedly killed while it publishes durable messages, and another handles them. */
 @EnabledOnOs(OS.LINUX)
+@Tag("soak")
 class KilledPublisherTests {
 
     private static final int KILLS = 2;

@@ -26,12 +26,6 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
     static final String LOCK_NAME = "seat";
     static final int SEATS = 4;
 
-    /**
-     * The number of worker threads. The first worker locks through the annotation, and the last one holds its leases
-     * for longer.
-     */
-    private static final int WORKERS = 3;
-
     private static final int LONG_HOLD_ONE_IN = 10;
 
     private final DistributedLockManager locks;
@@ -39,26 +33,37 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
     private final Ledger ledger;
     private final Reporter reporter;
     private final long seed;
+
+    /** The first worker locks through the annotation, and the last one holds its leases for longer. */
+    private final int workerCount;
+
     private final List<Thread> workers = new ArrayList<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean running;
 
-    Load(DistributedLockManager locks, BoxOffice boxOffice, Ledger ledger, Reporter reporter, long seed) {
+    Load(
+            DistributedLockManager locks,
+            BoxOffice boxOffice,
+            Ledger ledger,
+            Reporter reporter,
+            long seed,
+            int workerCount) {
         this.locks = locks;
         this.boxOffice = boxOffice;
         this.ledger = ledger;
         this.reporter = reporter;
         this.seed = seed;
+        this.workerCount = workerCount;
     }
 
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && workers.isEmpty()) {
             reporter.report(Kind.READY, "ready");
-            for (int i = 0; i < WORKERS; i++) {
+            for (int i = 0; i < workerCount; i++) {
                 Random random = new Random(seed + i);
                 boolean annotated = i == 0;
-                boolean slow = i == WORKERS - 1;
+                boolean slow = i == workerCount - 1;
                 Thread worker = new Thread(() -> runWorker(annotated, slow, random), "worker-" + i);
                 workers.add(worker);
                 worker.start();

@@ -44,13 +44,17 @@ class OrderingInstance {
     private static final int MAX_DELAY_MILLIS = 400;
 
     /**
-     * Inserts the next order of a random customer. The customer's row stays locked until the commit, so the sequence is
-     * the commit order. Rows that a paused process has locked are skipped.
+     * Inserts the next order of a customer: first of those who have none from this process, then of random ones. The
+     * customer's row stays locked until the commit, so the sequence is the commit order. Rows that a paused process has
+     * locked are skipped.
      */
     private static final String NEXT_ORDER_SQL = """
             with next as (
                 update customer set sequence = sequence + 1
-                where id = (select id from customer, shop where open order by random() limit 1 for update of customer skip locked)
+                where id = (
+                    select id from customer c, shop where open
+                    order by exists (select from orders where customer = c.id and node = ?), random()
+                    limit 1 for update of c skip locked)
                 returning id, sequence)
             insert into orders (customer, sequence, node) select id, sequence, ? from next returning id, customer
             """;
@@ -125,7 +129,7 @@ class OrderingInstance {
     }
 
     private void placeOrder(TransactionStatus status) {
-        jdbc.query(NEXT_ORDER_SQL, (row, rowNumber) -> new Order(row.getLong(1), row.getInt(2)), node)
+        jdbc.query(NEXT_ORDER_SQL, (row, rowNumber) -> new Order(row.getLong(1), row.getInt(2)), node, node)
                 .forEach(order -> {
                     synchronizer.publish(TOPIC, order);
                     timers.publishAfter(
@@ -133,7 +137,8 @@ class OrderingInstance {
                             Long.toString(order.id()),
                             order,
                             Duration.ofMillis(order.id() * 37 % MAX_DELAY_MILLIS));
-                    tryPay(order.id() - 5);
+                    // One order in ten is paid at once, and one never. The other payments compete with their timers.
+                    tryPay(order.id() % 10 == 0 ? order.id() : order.id() - 5);
                 });
         if (ThreadLocalRandom.current().nextInt(ROLLBACK_ONE_IN) == 0) {
             status.setRollbackOnly();

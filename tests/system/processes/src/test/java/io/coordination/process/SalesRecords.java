@@ -87,20 +87,25 @@ final class SalesRecords {
         return violations;
     }
 
+    /** Returns the node of each call that has refunded the charge. */
+    List<String> refundersOf(String attempt) {
+        return jdbc.queryForList("select node from refund where attempt = ?", String.class, attempt);
+    }
+
     /** Counts the charges that a process other than their owner has refunded. */
-    long countRefundsByOthers() {
+    private long countRefundsByOthers() {
         return applications.queryLong("select count(distinct attempt) from refund_by_another");
     }
 
     /** Counts the charges that another process refunded while their owner was paused. */
-    long countRefundsDuringPause() {
+    private long countRefundsDuringPause() {
         return countRefundsDuringPause("true");
     }
 
     /**
      * Counts the charges from {@link #countRefundsDuringPause()} that were refunded again after their owner resumed.
      */
-    long countRepeatedRefundsAfterPause() {
+    private long countRepeatedRefundsAfterPause() {
         return countRefundsDuringPause("exists (select from refund where attempt = r.attempt and at > f.ended)");
     }
 

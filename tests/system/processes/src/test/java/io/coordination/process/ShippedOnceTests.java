@@ -34,6 +34,7 @@ class ShippedOnceTests {
             create table shop as select true as open;
             create table customer as select id, 0 as sequence from generate_series(1, 20) id;
             create table orders (id bigint generated always as identity, customer int, sequence int, node text, at timestamptz default clock_timestamp());
+            create index on orders (customer, node);
             create table shipment (id bigint generated always as identity, order_id bigint, node text);
             create table audit (order_id bigint);
             create table outcome (order_id bigint, paid boolean, at timestamptz default clock_timestamp());
@@ -48,6 +49,10 @@ class ShippedOnceTests {
             shop.jdbc.execute(TABLES);
             shop.start(ShippingInstance.class, "a", "b");
             awaitProgress(shop, "a", "b");
+            await(
+                    "both processes have published for each customer",
+                    () -> shop.queryLong("select count(distinct (customer, node)) from orders")
+                            == 2 * shop.queryLong("select count(*) from customer"));
 
             blockShipmentBeforeCommit(shop, "a");
             shop.signal("a", "STOP");
@@ -136,9 +141,5 @@ class ShippedOnceTests {
         assertThat(shop.jdbc.queryForList("select order_id from audit except select id from orders"))
                 .as("audited orders that were rolled back")
                 .isEmpty();
-        assertThat(shop.queryLong(
-                        "select min(n) from (select count(distinct node) as n from orders group by customer) c"))
-                .as("processes that published orders of one customer")
-                .isGreaterThan(1);
     }
 }

@@ -1,7 +1,7 @@
 package io.coordination.process;
 
-import io.coordination.jdbc.MariaDb;
-import io.coordination.redis.RealRedis;
+import io.coordination.support.server.MariaDb;
+import io.coordination.support.server.RealRedis;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;

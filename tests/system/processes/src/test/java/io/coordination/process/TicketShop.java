@@ -6,6 +6,7 @@ import io.coordination.test.network.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -57,16 +58,21 @@ final class TicketShop implements AutoCloseable {
     /**
      * Begins the fault while each of the servers has a sale that is charged and has no ticket yet. At a random moment, a
      * server may have nothing to undo.
+     *
+     * @return the attempt id of that charge for each server
      */
-    void beginFault(ServerFault fault, List<TicketServer> affectedServers) throws IOException, InterruptedException {
+    List<String> beginFault(ServerFault fault, List<TicketServer> affectedServers)
+            throws IOException, InterruptedException {
+        List<String> charges = new ArrayList<>();
         for (TicketServer server : affectedServers) {
-            Http.call(paymentsPort, PAYMENTS_TIMEOUT, PaymentService.HOLD_REQUEST, server.node());
+            charges.add(Http.call(paymentsPort, PAYMENTS_TIMEOUT, PaymentService.HOLD_REQUEST, server.node()));
         }
         for (TicketServer server : affectedServers) {
             records.recordFaultStart(fault, server.node());
             fault.begin(server);
             Http.call(paymentsPort, PAYMENTS_TIMEOUT, PaymentService.RELEASE_REQUEST, server.node());
         }
+        return charges;
     }
 
     void endFault(ServerFault fault, TicketServer server) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package io.coordination.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -13,6 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * accounts, while they are paused and killed.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag("soak")
 class TransferTests {
 
     private static final long OPENING_BALANCE = 1_000;

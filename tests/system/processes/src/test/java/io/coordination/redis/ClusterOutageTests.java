@@ -13,7 +13,7 @@ import io.coordination.lock.Permit;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import io.coordination.time.Moment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.coordination.stomp;
 
 import static org.assertj.core.api.Assertions.fail;
 
-import io.coordination.process.Program;
+import io.coordination.support.server.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -3,8 +3,8 @@ package io.coordination.r2dbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coordination.jdbc.MariaDb;
 import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.support.server.MariaDb;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryOptions;

@@ -1,6 +1,6 @@
 package io.coordination.r2dbc;
 
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;

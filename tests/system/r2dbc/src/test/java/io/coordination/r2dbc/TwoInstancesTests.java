@@ -11,7 +11,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
 import io.coordination.test.network.Wire;
 import java.time.Duration;
 import java.util.List;

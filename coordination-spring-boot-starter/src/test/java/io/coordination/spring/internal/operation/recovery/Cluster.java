@@ -1,7 +1,7 @@
 package io.coordination.spring.internal.operation.recovery;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.coordination.jdbc.MySql;
+import io.coordination.support.server.MySql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.coordination.spring.internal.operation.recovery;
 
-import io.coordination.jdbc.MySql;
 import io.coordination.jdbc.SharedServers;
-import io.coordination.stomp.FreePort;
+import io.coordination.support.server.FreePort;
+import io.coordination.support.server.MySql;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import org.h2.tools.Server;

@@ -6,6 +6,7 @@ import io.coordination.journal.Journal;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.spring.autoconfigure.EnableStarter;
 import io.coordination.test.network.Wire;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
@@ -17,7 +18,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
@@ -37,7 +37,17 @@ final class ShopInstance implements AutoCloseable {
 
     private static final long MINUTE_IN_MICROS = 60_000_000;
 
-    @EnableAutoConfiguration
+    @EnableStarter(
+            with = {
+                "DataSource",
+                "DataSourceTransactionManager",
+                "JdbcTemplate",
+                "Transaction",
+                "Jackson",
+                "Metrics",
+                "CompositeMeterRegistry",
+                "SimpleMetricsExport"
+            })
     @Import(Shop.class)
     static class Application {}
 

@@ -6,21 +6,24 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
 import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.BoxOfficeTest;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.h2.api.Trigger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpStatus;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 @BoxOfficeTest
 class RushTests {
-
-    /**
-     * One rush (load test) usually sells dozens of seats twice. The test repeats it up to this many times, to allow for
-     * machines with unusual timing.
-     */
-    private static final int MAX_RUSHES = 10;
 
     @Autowired
     RestTestClient http;
@@ -31,16 +34,35 @@ class RushTests {
     @Autowired
     BoxOfficeCluster cluster;
 
-    @Test
-    void seatsAreSoldTwiceWithoutLock() {
-        RushResult result = runRush("locked=false&buyers=64&seats=40");
-        for (int i = 1; i < MAX_RUSHES && result.seatsSoldTwice() == 0; i++) {
-            result = runRush("locked=false&buyers=64&seats=40");
-        }
+    /** Delays each insert until one buyer on each instance has found the seat free. */
+    public static class SimultaneousSales implements Trigger {
 
-        assertThat(result.seatsSoldTwice()).isPositive();
-        assertThat(result.tickets()).isGreaterThan(result.seatsSold());
-        assertThat(result.failures()).isZero();
+        private final CyclicBarrier buyers = new CyclicBarrier(3);
+
+        @Override
+        public void fire(Connection connection, Object[] oldRow, Object[] newRow) throws SQLException {
+            try {
+                buyers.await(1, TimeUnit.MINUTES);
+            } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
+                throw new SQLException("All three buyers must find the seat free.", e);
+            }
+        }
+    }
+
+    @Test
+    void everyInstanceSellsTheSameSeatWithoutLock(@Autowired JdbcTemplate jdbc) {
+        jdbc.execute("create trigger race before insert on sale for each row call '" + SimultaneousSales.class.getName()
+                + "'");
+        try {
+            RushResult result = runRush("locked=false&buyers=3&seats=1");
+
+            assertThat(result.seatsSoldTwice()).isOne();
+            assertThat(result.tickets()).isEqualTo(3);
+            assertThat(result.soldBy()).isEqualTo(Map.of("box-a", 1L, "box-b", 1L, "box-c", 1L));
+            assertThat(result.failures()).isZero();
+        } finally {
+            jdbc.execute("drop trigger race");
+        }
     }
 
     @Test
@@ -64,15 +86,6 @@ class RushTests {
         assertThat(result.tickets()).isEqualTo(3);
         assertThat(result.buyersServed()).isOne();
         assertThat(result.requests()).isEqualTo(3);
-    }
-
-    /** Uses no lock, because with the lock the fastest instance could sell all seats. */
-    @Test
-    void buyersAreSpreadOverAllInstances() {
-        RushResult result = runRush("locked=false&buyers=64&seats=40");
-
-        assertThat(result.soldBy()).containsOnlyKeys("box-a", "box-b", "box-c");
-        assertThat(result.soldBy().values()).allSatisfy(sold -> assertThat(sold).isPositive());
     }
 
     @ParameterizedTest
