@@ -92,15 +92,20 @@ class LateTickTests {
     }
 
     @Test
-    void fixedRateGoesOnAfterABusyLock() {
+    void busyLockDelaysOneFixedRateTickAndSkipsTheOthers() {
         jobs.isLockBusy = true;
-        List<Instant> ticks = jobs.add(jobs.start("first"), BILLING, new Schedule.FixedRate(Duration.ofMinutes(1)));
-        jobs.advanceSeconds(90);
+        JobRegistry instance = jobs.start("first");
+        List<Instant> ticks = jobs.add(instance, BILLING, new Schedule.FixedRate(Duration.ofMinutes(1)));
+        jobs.advanceSeconds(150);
         assertThat(ticks).isEmpty();
 
         jobs.isLockBusy = false;
         jobs.advanceSeconds(60);
 
-        assertThat(ticks).isNotEmpty().doesNotHaveDuplicates();
+        assertThat(ticks).containsExactly(ticks.get(0), ticks.get(0).plusSeconds(60));
+        assertThat(instance.histories(List.of("billing")).get("billing"))
+                .filteredOn(run -> run.outcome() == JobRun.Outcome.SKIPPED)
+                .isNotEmpty()
+                .noneMatch(run -> ticks.contains(run.tick().time()));
     }
 }

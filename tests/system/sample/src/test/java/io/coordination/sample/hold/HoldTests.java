@@ -1,6 +1,9 @@
 package io.coordination.sample.hold;
 
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Resource;
 import io.coordination.sample.BoxOfficeTest;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpStatus;
@@ -12,8 +15,14 @@ class HoldTests {
     @Autowired
     RestTestClient http;
 
+    @Autowired
+    HoldDemo demo;
+
+    @Autowired
+    DistributedLockManager locks;
+
     @Test
-    void endpointShowsHeldLockAndWaiters() {
+    void endpointShowsHeldLockAndWaiters() throws InterruptedException {
         Hold hold = http.post()
                 .uri("/api/demo/hold?seconds=30")
                 .exchange()
@@ -37,6 +46,12 @@ class HoldTests {
                 .isEqualTo(3);
 
         http.post().uri("/api/demo/hold").exchange().expectStatus().isEqualTo(HttpStatus.CONFLICT);
+
+        // Waiters that remain would delay the shutdown, when the other voters are gone
+        demo.releaseOnShutdown();
+        Resource seat = Resource.of("seat", Long.toString(hold.seatId()));
+        locks.acquire(seat, locks.optionsFor(seat).withWaitAtMost(Duration.ofSeconds(30)))
+                .close();
     }
 
     @Test
