@@ -31,6 +31,8 @@ class RedisTests {
         LettuceConnectionFactory connections = new LettuceConnectionFactory("localhost", port);
         connections.afterPropertiesSet();
         connections.start();
+        // On a busy machine, loading the driver takes longer than a call of the store may take
+        connections.getConnection().close();
         ProcessId self = new ProcessId("box-a", 1);
         Moment now = new SystemTimeSource().now();
         LeaseRequest request = new LeaseRequest(
