@@ -48,5 +48,8 @@ class StructureTests {
     class PublicApi extends PublicApiRules {}
 
     @Nested
+    class Introspection extends IntrospectionRules {}
+
+    @Nested
     class DialectBoundary extends DialectBoundaryRules {}
 }

@@ -89,8 +89,15 @@ final class OutermostInterceptor implements JournaledInterceptor {
 
     @Override
     public void recordSuccessIn(Journal.Transaction transaction, @Nullable Object result) {
-        if (ownTransaction != null || !attempt.queryState(Attempt::hasBegun)) {
+        if ((ownTransaction != null && !ownTransaction.isCompleting()) || !attempt.queryState(Attempt::hasBegun)) {
             return;
+        }
+        if (ownTransaction != null) {
+            // Other advice may repeat the method after a failed commit
+            attempt.resolveVerdict();
+            if (attempt.queryState(Attempt::verdict) == Attempt.Verdict.SUCCESS) {
+                return;
+            }
         }
         String json = toJson.apply(result);
         if (!call.beginCommit()) {

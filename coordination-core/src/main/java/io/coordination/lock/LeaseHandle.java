@@ -113,7 +113,16 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
         return notifyWorkListeners(lease);
     }
 
-    static Lease notifyWorkListeners(Lease lease) {
+    static Lease prepareAsyncBodyFor(Lease lease) {
+        List<LeaseHandle> handles = new ArrayList<>(1);
+        forEach(lease, handles::add);
+        if (!handles.isEmpty()) {
+            handles.get(0).manager.workListeners.fenceAsync(List.copyOf(handles));
+        }
+        return notifyWorkListeners(lease);
+    }
+
+    private static Lease notifyWorkListeners(Lease lease) {
         forEach(lease, handle -> handle.manager.workListeners.beforeWork(handle, handle.grant.grantedAt.nanos()));
         return lease;
     }

@@ -127,7 +127,7 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
         int outerCount = listed.size();
         LeaseHandle.forEach(lease, listed::add);
         try {
-            return body.apply(LeaseHandle.notifyWorkListeners(lease));
+            return body.apply(LeaseHandle.prepareAsyncBodyFor(lease));
         } finally {
             listed.subList(outerCount, listed.size()).clear();
             notifyListeners();

@@ -50,6 +50,12 @@ final class WorkListeners {
         }
     }
 
+    void fenceAsync(List<FenceableLease> leases) {
+        if (fencing != null) {
+            fencing.beforeAsyncWork(leases);
+        }
+    }
+
     void beforeRelease(FenceableLease lease) {
         if (fencing != null) {
             fencing.beforeRelease(lease);

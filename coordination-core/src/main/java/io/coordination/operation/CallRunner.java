@@ -7,8 +7,10 @@ import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.FailureLog;
 import io.coordination.runtime.internal.Futures;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +35,7 @@ final class CallRunner {
     private final Scheduler scheduler;
     private final Executor workers;
     private final EffectQueue rejectedCalls = new EffectQueue();
+    private final WarningLimit committedFailures = new WarningLimit();
 
     CallRunner(StepLock stepLock, CallingThreadRegistry threads, Scheduler scheduler, Executor workers) {
         this.stepLock = stepLock;
@@ -134,7 +137,12 @@ final class CallRunner {
                 return pause(pause);
             }
             if (step instanceof Step.Undo undo) {
-                return runRollback((OperationCall<?>) undo.target(), undo.context());
+                boolean isBlocked = !isOnWorker
+                        && call.outer == null
+                        && !call.surrounding.transactions().hasRoom();
+                return isBlocked && releaseCaller()
+                        ? offload(undo)
+                        : runRollback((OperationCall<?>) undo.target(), undo.context());
             }
             if (step instanceof Step.AwaitNested) {
                 awaitNested(call);
@@ -213,12 +221,12 @@ final class CallRunner {
         private @Nullable Step onBodyExit(
                 int attempt, boolean bodyStarted, @Nullable Object value, @Nullable Throwable thrown) {
             OperationInterceptor interceptor = call.interceptor;
-            Result bodyResult = new Result(value, thrown);
+            Result bodyResult = reconcileWithCommit(new Result(value, thrown));
             Result effectiveResult = interceptor == null ? bodyResult : interceptor.afterBody(bodyResult);
             if (bodyStarted) {
                 call.needsNoRollback = (attempt == 1 || call.needsNoRollback)
-                        && call.operation.needsNoRollbackAfter(thrown)
-                        && effectiveResult.failure() == thrown
+                        && call.operation.needsNoRollbackAfter(bodyResult.failure())
+                        && effectiveResult.failure() == bodyResult.failure()
                         && !call.isCancelled();
             }
             // A caller in a transaction gets the failure long before the operation ends
@@ -227,6 +235,37 @@ final class CallRunner {
             }
             return offloadIfCallerReleased(report((now, effects) -> lifecycle.onBodyExited(
                     call, attempt, bodyStarted, effectiveResult.value(), effectiveResult.failure(), now, effects)));
+        }
+
+        /** A failure after the commit of the body's own transaction, such as a lost lease, must not undo the operation. */
+        private Result reconcileWithCommit(Result result) {
+            Result committed = call.committed;
+            call.committed = null;
+            if (committed == null || result.failure() == null) {
+                return result;
+            }
+            Throwable methodFailure = committed.failure();
+            if (methodFailure == null) {
+                log.warn(
+                        "{} has succeeded, because its transaction was committed before this failure",
+                        call,
+                        result.failure());
+                return committed;
+            }
+            if (call.operation.rollback() != null
+                    && !call.operation.needsNoRollbackAfter(methodFailure)
+                    && committedFailures.once(call.name())) {
+                log.warn(
+                        "The operation {} is undone after a {}, although its transaction was committed. Name that exception in"
+                                + " rollbackFor of @Transactional, or in noRollbackFor of @AtomicOperation. This is logged once.",
+                        call.name(),
+                        methodFailure.getClass().getName());
+            }
+            return result;
+        }
+
+        private boolean releaseCaller() {
+            return stepLock.runStep((now, effects) -> lifecycle.releaseCaller(call, now, effects));
         }
 
         /**
@@ -275,6 +314,14 @@ final class CallRunner {
                     });
                 }
                 awaitNested(call);
+            }
+            Optional<Step> delay = invocation.isPoolExhausted
+                    ? stepLock.runStep((now, effects) ->
+                            Optional.ofNullable(call.requireRun().delayRollback(now.nanos())))
+                    : Optional.empty();
+            if (delay.isPresent()) {
+                // The caller may hold the connection that the rollback needs
+                return releaseCaller() && !isOnWorker ? offload(delay.get()) : delay.get();
             }
             return report((now, effects) ->
                     lifecycle.onRollbackExited(call, target, invocation.thrown, invocation.hasStarted, now, effects));

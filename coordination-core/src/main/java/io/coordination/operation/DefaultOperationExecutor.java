@@ -288,7 +288,12 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
                 call.name(),
                 call.thread,
                 name);
-        lifecycle.forceEnd(call, now, effects);
+        if (call.requireRun().isCommitting) {
+            // Its own thread ends it, and tells the caller what has happened
+            call.markCommitInDoubt();
+        } else {
+            lifecycle.forceEnd(call, now, effects);
+        }
     }
 
     /** Called on the timer thread. Returns the time at which the next action is due. */
@@ -359,6 +364,17 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
     public boolean beginCommit(OperationCall<?> call) {
         runner.awaitNested(call);
         return withLock(() -> call.requireRun().beginCommit());
+    }
+
+    @Override
+    public void onOwnTransactionRolledBack(OperationCall<?> call) {
+        stepLock.runStep((now, effects) -> {
+            call.requireRun()
+                    .onOwnTransactionRolledBack(
+                            new OperationCancelledException(call, "its transaction was rolled back"));
+            effects.wakeAt(call.requireRun().wakeAt());
+            return call;
+        });
     }
 
     @Override

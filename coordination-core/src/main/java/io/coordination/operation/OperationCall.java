@@ -3,6 +3,7 @@ package io.coordination.operation;
 import io.coordination.lock.Lease;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.ResultFuture.Milestone;
+import io.coordination.operation.internal.CommittingCall;
 import io.coordination.operation.internal.OutcomeFuture;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * need in addition to the scheduling state in {@link OperationTask}.
  */
 final class OperationCall<T extends @Nullable Object> extends OperationTask
-        implements ResultFuture.Source, OperationHandle<T>, OperationContext, InterceptedCall.Source {
+        implements ResultFuture.Source, OperationHandle<T>, OperationContext, InterceptedCall.Source, CommittingCall {
 
     /** The executor that runs the operation. */
     interface Owner {
@@ -51,6 +52,9 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
         /** See {@link InterceptedCall#beginCommit}. */
         boolean beginCommit(OperationCall<?> call);
+
+        /** See {@link CommittingCall#onRollback}. */
+        void onOwnTransactionRolledBack(OperationCall<?> call);
 
         /**
          * Retains the id of a finished operation after that id was exposed to the application, because other operations
@@ -101,6 +105,9 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     volatile @Nullable RunningBody runningBody;
     volatile @Nullable RunningBody runningRollback;
     volatile @Nullable String thread;
+
+    /** How the body's method had ended when its own transaction was committed; null if none was. */
+    volatile OperationInterceptor.@Nullable Result committed;
 
     OperationCall(
             Owner owner,
@@ -217,6 +224,36 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     @Override
     public InterceptedCall interceptedCall() {
         return new CallView(this);
+    }
+
+    @Override
+    public boolean tryBeginCommit() {
+        return owner.withLock(() -> requireRun().beginOwnCommit());
+    }
+
+    @Override
+    public boolean isCommitting() {
+        return owner.withLock(() -> requireRun().isCommitting);
+    }
+
+    @Override
+    public void onCommitAfterReturn(@Nullable Object value) {
+        committed = new OperationInterceptor.Result(value, null);
+    }
+
+    @Override
+    public void onCommitAfterFailure(Throwable failure) {
+        committed = new OperationInterceptor.Result(null, failure);
+    }
+
+    @Override
+    public void onRollback() {
+        owner.onOwnTransactionRolledBack(this);
+    }
+
+    @Override
+    public void markCommitInDoubt() {
+        isCommitInDoubt = true;
     }
 
     @Override

@@ -274,6 +274,15 @@ final class OperationLifecycle {
         }
     }
 
+    /** Lets the caller go on before the rollback. Returns false if it must wait, because the body may be retried. */
+    boolean releaseCaller(OperationTask task, Moment now, LifecycleEffects effects) {
+        boolean isDecided = task.requireRun().outcome() != null;
+        if (isDecided) {
+            notifyCaller(task, now, effects);
+        }
+        return isDecided;
+    }
+
     private void notifyCaller(OperationTask task, Moment now, LifecycleEffects effects) {
         OperationRun run = task.requireRun();
         if (!run.markCallerNotified()) {

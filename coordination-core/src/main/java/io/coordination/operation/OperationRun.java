@@ -62,8 +62,11 @@ final class OperationRun {
     /** The time at which a body or rollback that was asked to stop is considered abandoned. */
     private long abandonAt = Alarm.NEVER;
 
-    /** Whether the attempt is recording its success in a journal, in which case the journal decides the outcome. */
-    private boolean isCommitting;
+    /** Whether the attempt's own transaction or its journal has begun to commit, and so decides the outcome. */
+    boolean isCommitting;
+
+    /** Why a success would not count; null unless the last of the attempt's own transactions was rolled back. */
+    private @Nullable Throwable ownRollback;
 
     private boolean abandoned;
     private boolean isInTransaction;
@@ -92,6 +95,7 @@ final class OperationRun {
 
     private Step startNextAttempt() {
         phase = Phase.BODY;
+        ownRollback = null;
         attempt++;
         return new Step.Attempt(attempt);
     }
@@ -106,7 +110,7 @@ final class OperationRun {
             return new Step.Nothing();
         }
         bodyExitedAt = now;
-        isCommitting = false;
+        isCommitting &= thrown == null;
         bodyFailure = thrown;
         result = returnValue;
         if (wasInvoked) {
@@ -135,6 +139,7 @@ final class OperationRun {
         }
         if (thrown == null) {
             outcome = OperationOutcome.SUCCEEDED;
+            lateFailure = ownRollback;
             return conclude(Reason.OUTER_FAILED, now);
         }
         if (mayRetry(now)) {
@@ -156,6 +161,7 @@ final class OperationRun {
     private boolean mayRetry(long now) {
         return attempt <= options.retries()
                 && body != BodyOutcome.NOT_STARTED
+                && !task.isCommitInDoubt
                 && now + options.backoffNanos(attempt) < bodyDeadline;
     }
 
@@ -172,7 +178,7 @@ final class OperationRun {
             phase = Phase.TRANSACTION;
             return new Step.Nothing();
         }
-        if (hasSucceeded()) {
+        if (hasSucceeded() || task.isCommitInDoubt) {
             return end(now);
         }
         shouldRetryAfterRollback = false;
@@ -266,6 +272,21 @@ final class OperationRun {
         return startNextRollback(now);
     }
 
+    /**
+     * Records that the rollback has got no connection. Returns null if that counts as a failed attempt, because a
+     * caller must wait for this rollback, and may hold the connection that it needs.
+     */
+    @Nullable
+    Step delayRollback(long now) {
+        if (phase != Phase.UNDO || outcome == null || task.outer != null || !rollbackStack.tryRestart(now)) {
+            return null;
+        }
+        abandoned = false;
+        abandonAt = Alarm.NEVER;
+        phase = Phase.UNDO_PAUSE;
+        return new Step.Pause(now + RollbackStack.POOL_PAUSE.toNanos(), false);
+    }
+
     private Step end(long now) {
         phase = Phase.END;
         abandonAt = Alarm.NEVER;
@@ -282,6 +303,17 @@ final class OperationRun {
     boolean beginCommit() {
         isCommitting = outcome == null;
         return isCommitting;
+    }
+
+    /** Records the start of a commit of the body's own transaction, which replaces any earlier one. */
+    boolean beginOwnCommit() {
+        ownRollback = null;
+        return beginCommit();
+    }
+
+    void onOwnTransactionRolledBack(Throwable cause) {
+        isCommitting = false;
+        ownRollback = cause;
     }
 
     private boolean isUndecided() {

@@ -64,6 +64,9 @@ class OperationTask {
 
     /** Whether each attempt so far has ended with an exception of {@link Operation#noRollbackFor}. */
     volatile boolean needsNoRollback;
+
+    /** See {@link io.coordination.operation.internal.CommittingCall}. */
+    volatile boolean isCommitInDoubt;
     /** The operations that must finish first, including those that already have. */
     List<OperationTask> prerequisites = List.of();
     /** Operations that wait for this one. */

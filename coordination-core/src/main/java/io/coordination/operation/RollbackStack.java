@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RollbackStack {
 
+    static final Duration POOL_PAUSE = Duration.ofMillis(100);
+
+    /** For so long, an attempt that finds the pool exhausted does not count. */
+    private static final Duration MAX_POOL_DELAY = Duration.ofMinutes(10);
+
     /**
      * An operation that may have to be rolled back. If it has no rollback, the only effect is that its dependents learn
      * that it did not succeed.
@@ -72,6 +77,17 @@ final class RollbackStack {
         long backoff = options().backoffNanos(attempt);
         boolean shouldRetry = thrown != null && attempt < options().rollbackAttempts() && now + backoff < deadline;
         return shouldRetry ? backoff : -1;
+    }
+
+    /** Discounts the last attempt, and restarts the timeout. A durable rollback needs neither, because the journal retries it. */
+    boolean tryRestart(long now) {
+        if (isDurable() || now - startedAt >= MAX_POOL_DELAY.toNanos()) {
+            return false;
+        }
+        attempt--;
+        isStopped = false;
+        deadline = Alarm.after(now + POOL_PAUSE.toNanos(), options().rollbackTimeout());
+        return true;
     }
 
     void end(@Nullable Throwable thrown, long now) {

@@ -5,6 +5,7 @@ import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.operation.OperationSurroundings.Scope;
+import io.coordination.operation.internal.PooledTransactions;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
@@ -36,6 +37,9 @@ final class UserCodeInvocation {
 
     @Nullable
     Throwable thrown;
+
+    /** Whether the rollback has failed only because the pool had no free connection. */
+    boolean isPoolExhausted;
 
     UserCodeInvocation(CallingThreadRegistry threads, OperationCall<?> call) {
         this.threads = threads;
@@ -155,6 +159,8 @@ final class UserCodeInvocation {
             }
         } catch (Throwable failure) {
             thrown = failure;
+            isPoolExhausted = call.surrounding.transactions() instanceof PooledTransactions pooled
+                    && pooled.isPoolExhausted(failure);
             if (isVetoed) {
                 log.warn("{}", failure.getMessage());
             } else {
@@ -171,12 +177,15 @@ final class UserCodeInvocation {
         }
     }
 
-    private static void logFailure(OperationCall<?> target, int attempt, Throwable failure, FailureLog failures) {
+    private void logFailure(OperationCall<?> target, int attempt, Throwable failure, FailureLog failures) {
         boolean isFirst = failures.isFirst(Level.ERROR, "Failed rollbacks of " + target.name(), failure);
         log.atLevel(isFirst ? Level.ERROR : Level.DEBUG)
                 .setCause(failure)
                 .log("The rollback of {} failed, attempt {}", target, attempt);
-        if (!isFirst && target.interceptor == null && attempt >= target.options.rollbackAttempts()) {
+        if (!isFirst
+                && !isPoolExhausted
+                && target.interceptor == null
+                && attempt >= target.options.rollbackAttempts()) {
             // Without a journal, only the log keeps the id
             log.error("The rollback of {} failed, and is not retried: {}", target, LogText.of(failure.toString()));
         }

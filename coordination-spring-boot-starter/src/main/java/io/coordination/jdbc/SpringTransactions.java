@@ -1,12 +1,14 @@
 package io.coordination.jdbc;
 
 import io.coordination.Transactions;
+import io.coordination.jdbc.internal.dialect.PoolTimeouts;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome.Status;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationSurroundings;
+import io.coordination.operation.internal.PooledTransactions;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
@@ -24,24 +26,46 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    private final Surrounding withRollback = new TransactionalSurrounding(this);
+    private final Surrounding withRollback = new TransactionalSurrounding(new Participation(this));
 
     /** For operations that have nothing to undo, or that read the outcome from the journal. It saves a round trip. */
-    private final Surrounding withoutRollback = new TransactionalSurrounding(new Transactions() {
+    private final Surrounding withoutRollback = new TransactionalSurrounding(new Participation(completionCallback -> {
+        ThreadTransaction transaction = ThreadTransaction.current();
+        return transaction == null
+                ? null
+                : TransactionOutcome.addListenerFirst(
+                        transaction, status -> completionCallback.accept(status != Status.ROLLED_BACK));
+    }));
+
+    /** The transactions as an operation sees them. */
+    private final class Participation implements PooledTransactions {
+
+        private final Transactions joined;
+
+        Participation(Transactions joined) {
+            this.joined = joined;
+        }
+
         @Override
         public @Nullable Runnable join(Consumer<Boolean> completionCallback) {
-            ThreadTransaction transaction = ThreadTransaction.current();
-            return transaction == null
-                    ? null
-                    : TransactionOutcome.addListenerFirst(
-                            transaction, status -> completionCallback.accept(status != Status.ROLLED_BACK));
+            return joined.join(completionCallback);
         }
 
         @Override
         public boolean hasRoom() {
             return SpringTransactions.this.hasRoom();
         }
-    });
+
+        @Override
+        public Runnable leaveEnded() {
+            return SpringTransactions.this.leaveEnded();
+        }
+
+        @Override
+        public boolean isPoolExhausted(Throwable failure) {
+            return PoolTimeouts.isCauseOf(failure);
+        }
+    }
 
     /** An operation must fail if the database silently rolls back a transaction that its body or rollback begins. */
     private record TransactionalSurrounding(Transactions transactions) implements Surrounding {
@@ -99,8 +123,13 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     @Override
     public boolean hasRoom() {
-        return TransactionOutcome.hiddenResources().keySet().stream()
-                .noneMatch(key -> key instanceof DataSource dataSource && !hasSpareConnection.test(dataSource));
+        Runnable restore = leaveEnded();
+        try {
+            return TransactionOutcome.hiddenResources().keySet().stream()
+                    .noneMatch(key -> key instanceof DataSource dataSource && !hasSpareConnection.test(dataSource));
+        } finally {
+            restore.run();
+        }
     }
 
     @Override

@@ -33,3 +33,11 @@ databaseChangeLog:
         - sqlFile: { dbms: mysql, path: io/coordination/jdbc/releases/mysql/0.4.sql }
         - sqlFile: { dbms: mariadb, path: io/coordination/jdbc/releases/mariadb/0.4.sql }
         - sqlFile: { dbms: h2, path: io/coordination/jdbc/releases/h2/0.4.sql }
+  - changeSet:
+      id: "0.6"
+      author: coordination
+      changes:
+        - sqlFile: { dbms: postgresql, path: io/coordination/jdbc/releases/postgresql/0.6.sql }
+        - sqlFile: { dbms: mysql, path: io/coordination/jdbc/releases/mysql/0.6.sql }
+        - sqlFile: { dbms: mariadb, path: io/coordination/jdbc/releases/mariadb/0.6.sql }
+        - sqlFile: { dbms: h2, path: io/coordination/jdbc/releases/h2/0.6.sql }

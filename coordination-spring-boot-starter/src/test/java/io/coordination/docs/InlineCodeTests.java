@@ -34,6 +34,7 @@ class InlineCodeTests {
     private static final Set<String> UNCHECKED = Set.of(
             // Not on this class path
             "ApplicationModuleListener",
+            "DSTransactional",
             "DataJpaTest",
             "Dispatchers.IO",
             "EnableRetry",

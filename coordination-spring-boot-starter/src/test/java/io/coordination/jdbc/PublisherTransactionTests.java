@@ -2,7 +2,6 @@ package io.coordination.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.ProcessId;
@@ -10,7 +9,6 @@ import io.coordination.channel.Body;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.TopicLog;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
-import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.message.JdbcTopicLog;
 import io.coordination.jdbc.internal.message.OutboxWriter;
@@ -29,7 +27,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -46,15 +43,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A message may wait for the commit of its transaction, and must behave as if it had been inserted at once. */
+/** A message is inserted at once, and takes its place in the log when its transaction commits. */
 @Timeout(120)
 @ParameterizedClass
 @StoreSource
@@ -173,24 +168,6 @@ class PublisherTransactionTests {
     }
 
     @Test
-    void messagesAreNotWrittenUntilTheCommit() {
-        transaction.executeWithoutResult(status -> {
-            Connection driver = jdbc.execute(DriverTransactionStatus::unwrap);
-            publish("first");
-            publish("second");
-
-            // H2's connection cannot be unwrapped, so the query itself would have the messages written
-            if (database != RealDatabase.H2) {
-                assertThat(new JdbcTemplate(new SingleConnectionDataSource(driver, true))
-                                .queryForList("select id from contract_outbox_log"))
-                        .isEmpty();
-            }
-        });
-
-        assertThat(payloads()).containsExactly("first", "second");
-    }
-
-    @Test
     void largeTransactionKeepsItsOrderAndItsPlaceInTheCommitOrder() {
         List<String> orders =
                 IntStream.range(0, 1_100).mapToObj(number -> "order " + number).toList();
@@ -206,28 +183,22 @@ class PublisherTransactionTests {
                 .hasSize(1_101);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void rejectedInsertRollsBackTheTransaction(boolean catchesFailureOfNextStatement) {
-        String seat = UUID.randomUUID().toString();
-        jdbc.execute("alter table contract_outbox_log add constraint no_rejected check (sender <> 'rejected/1')");
+    @Test
+    void halfOfAMessageIsNeverCommitted() {
+        jdbc.execute("alter table contract_outbox add constraint no_rejected check (owner <> 'rejected/1')");
         try {
-            assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
+            assertThatException()
+                    .isThrownBy(() -> transaction.executeWithoutResult(status -> {
                         publish("stored");
-                        jdbc.execute("insert into sale (seat, token) values ('" + seat + "', 0)");
-                        log.append(new ProcessId("rejected", 1), TOPIC, body("order"), Headers.NONE, () -> {});
-                        if (catchesFailureOfNextStatement) {
-                            assertThatException().isThrownBy(() -> jdbc.execute("select 1"));
-                        }
-                    }))
-                    .isInstanceOf(RuntimeException.class);
+                        assertThatException()
+                                .isThrownBy(
+                                        () -> log.add(new ProcessId("rejected", 1), TOPIC, body("order"), () -> {}));
+                    }));
         } finally {
-            jdbc.execute("alter table contract_outbox_log drop constraint no_rejected");
+            jdbc.execute("alter table contract_outbox drop constraint no_rejected");
         }
 
         assertThat(payloads()).isEmpty();
-
-        assertThat(jdbc.queryForList("select 1 from sale where seat = ?", seat)).isEmpty();
     }
 
     @Test
@@ -274,13 +245,13 @@ class PublisherTransactionTests {
         Phaser together = new Phaser(publishers);
         ExecutorService threads = Executors.newFixedThreadPool(publishers);
         Runnable publisher = () -> transaction.executeWithoutResult(status -> {
-            publish("written early");
+            publish("first");
             jdbc.execute("select 1");
             together.arriveAndAwaitAdvance();
-            publish("written with the commit");
+            publish("second");
             // Runs after the timestamps have been updated, and keeps them from being sent with the commit
             ThreadTransaction open = Objects.requireNonNull(ThreadTransaction.open());
-            open.commitWith(new LastStatements(List::of, none -> null, commit -> together.arriveAndAwaitAdvance()));
+            open.commitWith(new LastStatements(none -> together.arriveAndAwaitAdvance(), failure -> failure));
         });
 
         try {

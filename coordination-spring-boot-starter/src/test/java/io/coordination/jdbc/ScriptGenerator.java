@@ -29,7 +29,9 @@ public record ScriptGenerator(List<TableChange> changes) {
             "0.3",
             List.of("durable.sql", "operation.sql", "job.sql"),
             "0.4",
-            List.of("timer.sql"));
+            List.of("timer.sql"),
+            "0.6",
+            List.of("marker.sql"));
 
     private static final List<String> DATABASES = List.of("postgresql", "mysql", "mariadb", "h2");
 

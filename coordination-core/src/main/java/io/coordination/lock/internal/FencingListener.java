@@ -24,6 +24,9 @@ public interface FencingListener {
      */
     void beforeWork(List<FenceableLease> leases);
 
+    /** Like {@link #beforeWork}, before an asynchronous body, which does not belong to the transaction of its thread. */
+    void beforeAsyncWork(List<FenceableLease> leases);
+
     /** Called on the thread that closes the last handle of a fenced lease. It may open another, and must not throw. */
     void beforeRelease(FenceableLease lease);
 }

@@ -124,7 +124,7 @@ public final class DurableOperationsAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnClass(name = "org.springframework.jdbc.core.JdbcTemplate")
+    @ConditionalOnClass(name = "org.springframework.transaction.TransactionExecution")
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static OperationTransactionAdvisor coordinationOperationTransactionAdvisor(
             ObjectProvider<DurableOperations> operations) {

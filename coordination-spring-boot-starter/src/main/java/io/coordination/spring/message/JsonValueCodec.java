@@ -8,6 +8,7 @@ import io.coordination.spring.internal.json.Fingerprints;
 import io.coordination.spring.internal.json.JsonValues;
 import io.coordination.spring.internal.json.Mapper;
 import io.coordination.spring.internal.json.Mapper.ResolvedType;
+import io.coordination.spring.internal.json.StoredResponses;
 import io.coordination.work.internal.IncompatibleValueException;
 import io.coordination.work.internal.TypeProblems;
 import io.coordination.work.internal.Verification;
@@ -41,11 +42,13 @@ final class JsonValueCodec implements ValueCodec {
 
     private final JsonValues values;
     private final Fingerprints fingerprints;
+    private final StoredResponses responses;
 
     JsonValueCodec(Mapper applicationMapper) {
         this.mapper = applicationMapper.forJournal();
         this.values = new JsonValues(mapper);
         this.fingerprints = new Fingerprints(mapper, values);
+        this.responses = new StoredResponses(mapper);
     }
 
     @Override
@@ -54,7 +57,7 @@ final class JsonValueCodec implements ValueCodec {
         if (declared.rawClass() == Object.class) {
             throw unreadableTypeException(declared, null);
         }
-        requireInstantiable(type, new HashSet<>());
+        requireInstantiable(responses.toStoredType(type), new HashSet<>());
     }
 
     /**
@@ -90,7 +93,7 @@ final class JsonValueCodec implements ValueCodec {
 
     @Override
     public TypeProblems findProblems(Type type) {
-        return values.findProblems(type);
+        return values.findProblems(responses.toStoredType(type));
     }
 
     @Override
@@ -109,13 +112,23 @@ final class JsonValueCodec implements ValueCodec {
 
     @Override
     public @Nullable String writeAtMost(List<? extends @Nullable Object> elements, List<Type> types, int maxLength) {
-        byte[] json = DefaultLocale.call(() -> mapper.writeAtMost(elements, maxLength));
+        byte[] json = DefaultLocale.call(() -> mapper.writeAtMost(toStored(elements, types), maxLength));
         return json == null ? null : new String(json, StandardCharsets.UTF_8);
+    }
+
+    /** @param types may be empty if no element needs a conversion */
+    private List<@Nullable Object> toStored(List<? extends @Nullable Object> elements, List<Type> types) {
+        List<@Nullable Object> stored = new ArrayList<>(elements);
+        for (int i = 0; i < Math.min(stored.size(), types.size()); i++) {
+            stored.set(i, responses.toStored(stored.get(i), types.get(i)));
+        }
+        return stored;
     }
 
     @Override
     public Verification verify(List<? extends @Nullable Object> elements, List<Parameter> parameters, String text) {
-        return DefaultLocale.call(() -> verifyEach(elements, parameters, text));
+        return DefaultLocale.call(
+                () -> verifyEach(toStored(elements, Parameter.typesOf(parameters)), parameters, text));
     }
 
     private Verification verifyEach(
@@ -131,7 +144,7 @@ final class JsonValueCodec implements ValueCodec {
                     : values.verify(
                             parameter.name().isEmpty() ? element.getClass().getSimpleName() : parameter.name(),
                             element,
-                            parameter.type(),
+                            responses.toStoredType(parameter.type()),
                             json.get(i),
                             JsonValues.MAX_NOTES_LENGTH / parameters.size());
             boolean changesWhenRead = element != null
@@ -163,9 +176,13 @@ final class JsonValueCodec implements ValueCodec {
 
     @Override
     public List<@Nullable Object> read(String text, List<Parameter> parameters, String notes) {
-        return readEach(text, parameters, notes, change -> {
+        List<@Nullable Object> elements = readEach(text, parameters, notes, change -> {
             throw new IncompatibleValueException(change, null);
         });
+        for (int i = 0; i < elements.size(); i++) {
+            elements.set(i, responses.restore(elements.get(i), parameters.get(i).type()));
+        }
+        return elements;
     }
 
     private List<@Nullable Object> readEach(
@@ -178,7 +195,7 @@ final class JsonValueCodec implements ValueCodec {
             JsonValues.Result result = values.read(
                     parameter.name(),
                     json.get(i),
-                    parameter.type(),
+                    responses.toStoredType(parameter.type()),
                     VERIFIED + (i < notesOfEach.length ? notesOfEach[i] : ""));
             String change = result.change();
             if (change != null) {

@@ -27,11 +27,11 @@ internal class CoroutineOperation(
     private val context: Context,
 ) {
 
-    private class Attempt(val operation: OperationContext) {
+    private inner class Attempt(val operation: OperationContext) {
         val completion = CompletableFuture<Any?>()
 
         fun abandon() {
-            completion.completeExceptionally(SubscriptionOperation.cancellationCause(operation))
+            subscription.abandon(operation, completion)
         }
     }
 

@@ -7,6 +7,7 @@ import io.coordination.spring.internal.advice.AnnotatedMethodAdvisor;
 import io.coordination.spring.internal.advice.AnnotatedMethods;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
 import io.coordination.spring.internal.annotation.Mocks;
+import io.coordination.spring.internal.operation.OwnTransaction;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.function.Supplier;
@@ -19,7 +20,7 @@ import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 
 /**
- * Records the success of a durable operation in the method's transaction. Unlike {@link AnnotatedMethodAdvisor}, it
+ * Ties an operation to its method's transaction, and records the success of a durable one there. Unlike {@link AnnotatedMethodAdvisor}, it
  * runs inside that transaction. It has the same order as Spring's transaction advisor, so its bean must be defined
  * after that advisor's bean.
  *
@@ -36,13 +37,9 @@ public final class OperationTransactionAdvisor extends AbstractPointcutAdvisor {
     private final transient MethodInterceptor advice;
 
     public OperationTransactionAdvisor(Supplier<DurableOperations> durableOperations) {
-        this.advice = invocation -> {
-            Object result = invocation.proceed();
-            if (durableOperations.get().isInUse() && !Mocks.isMock(invocation.getThis())) {
-                durableOperations.get().succeedWithTransaction(result);
-            }
-            return result;
-        };
+        this.advice = invocation -> Mocks.isMock(invocation.getThis())
+                ? invocation.proceed()
+                : OwnTransaction.proceed(invocation, durableOperations.get());
         setOrder(LOWEST_PRECEDENCE);
     }
 

@@ -214,3 +214,9 @@ set @coordination_change = if((select count(*) from INFORMATION_SCHEMA.COLUMNS w
 prepare coordination_change from @coordination_change;
 execute coordination_change;
 deallocate prepare coordination_change;
+
+create table if not exists coordination_fence_marker (
+    id bigint not null primary key,
+    stamp bigint not null,
+    used_at bigint not null
+);

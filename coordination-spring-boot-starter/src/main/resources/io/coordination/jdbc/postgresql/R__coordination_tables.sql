@@ -202,3 +202,9 @@ do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_
 
 -- Changes coordination_outbox_dead_letter, unless that has been done.
 do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox_dead_letter''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox_dead_letter add column headers text; end if; end';
+
+create table if not exists coordination_fence_marker (
+    id bigint not null primary key,
+    stamp bigint not null,
+    used_at bigint not null
+);

@@ -11,10 +11,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
@@ -29,10 +35,19 @@ public final class CallersTransaction {
 
     private final DataSource dataSource;
     private final Database database;
+    private final Database.Explainer explainer;
+    private final PoolBypass bypass;
 
     public CallersTransaction(DataSource dataSource, Database.Explainer explainer) {
+        this(dataSource, explainer, caller -> false);
+    }
+
+    /** @param reachesTables for statements that name the schema of their tables, and so work on a tenant's connection too */
+    public CallersTransaction(DataSource dataSource, Database.Explainer explainer, Predicate<Session> reachesTables) {
         this.dataSource = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
         this.database = new Database(BorrowedConnections.ofCaller(dataSource), Timeouts.DEFAULT_TIMEOUT, explainer);
+        this.explainer = explainer;
+        this.bypass = new PoolBypass(this.dataSource, reachesTables);
     }
 
     public DataSource dataSource() {
@@ -75,17 +90,50 @@ public final class CallersTransaction {
 
     /** Runs statements in auto-commit mode. They are retried after transient failures such as deadlocks. */
     public <T> T runOutside(Function<Session, T> statements) {
-        return database.call(jdbc -> {
+        return bypass.call(connection -> on(connection).call(jdbc -> {
             jdbc.dialect().limitLockWait(jdbc);
             return statements.apply(jdbc);
-        });
+        }));
     }
 
     /** Like {@link #runOutside}, in a transaction of their own. */
     public <T> T runInOwnTransaction(Function<Session, T> statements) {
-        return database.inOwnTransaction(jdbc -> {
+        return bypass.call(connection -> on(connection).inOwnTransaction(jdbc -> {
             jdbc.dialect().limitLockWait(jdbc);
             return statements.apply(jdbc);
+        }));
+    }
+
+    private Database on(@Nullable Connection connection) {
+        return connection == null
+                ? database
+                : new Database(
+                        BorrowedConnections.ofCaller(new SingleConnectionDataSource(connection, true)),
+                        Timeouts.DEFAULT_TIMEOUT,
+                        explainer);
+    }
+
+    /** Runs work that begins a transaction with a {@link DataSourceTransactionManager}, on the connection of {@link #runOutside}. */
+    public <T> T runWithManager(Supplier<T> work) {
+        return bypass.call(connection -> {
+            // The manager takes over a bound connection that is not synchronized, such as that of a JPA transaction
+            boolean isReplaced =
+                    TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder bound
+                            && (connection != null || !bound.isSynchronizedWithTransaction());
+            Object replaced = isReplaced ? TransactionSynchronizationManager.unbindResource(dataSource) : null;
+            if (connection != null) {
+                TransactionSynchronizationManager.bindResource(dataSource, new ConnectionHolder(connection));
+            }
+            try {
+                return work.get();
+            } finally {
+                if (connection != null) {
+                    TransactionSynchronizationManager.unbindResource(dataSource);
+                }
+                if (replaced != null) {
+                    TransactionSynchronizationManager.bindResource(dataSource, replaced);
+                }
+            }
         });
     }
 
@@ -118,47 +166,47 @@ public final class CallersTransaction {
         }
     }
 
-    /**
-     * Schedules statements for the round trip of the commit, as {@link LastStatements} describes. Returns false if the
-     * caller must run them itself.
-     */
-    public static boolean sendWithCommit(
-            ThreadTransaction transaction, Session jdbc, List<Sql> statements, Consumer<Runnable> wrapper) {
-        Function<List<Sql>, Sql> join = jdbc.dialect().joinWithCommit(jdbc);
-        return join != null && transaction.commitWith(new LastStatements(() -> statements, join, wrapper));
+    /** Schedules statements for the round trip of the commit. Returns false if the caller must run them itself. */
+    public static boolean sendWithCommit(ThreadTransaction transaction, Session jdbc, LastStatements statements) {
+        return jdbc.dialect().canPipeline(jdbc) && transaction.commitWith(statements);
     }
 
     /**
      * Like {@link #sendWithCommit}, for an update or delete that must change this number of rows.
      *
-     * @param onFailure gets the SQL state of a division by zero if the number differs. If it returns, the commit follows
+     * @param missingRow creates the exception of the commit if the number differs
+     * @param explainer replaces any other failure
      */
     public static boolean changeWithCommit(
-            ThreadTransaction transaction, Session jdbc, Sql change, int rows, Consumer<RuntimeException> onFailure) {
+            ThreadTransaction transaction,
+            Session jdbc,
+            Sql change,
+            int rows,
+            Supplier<RuntimeException> missingRow,
+            UnaryOperator<RuntimeException> explainer) {
         Sql checked = jdbc.dialect().failUnlessChanged(change, rows);
-        return checked != null
-                && sendWithCommit(transaction, jdbc, jdbc.dialect().usingIndexes(checked), commit -> {
-                    try {
-                        Database.callOnCallers(jdbc.connection(), last -> {
-                            commit.run();
-                            return last;
-                        });
-                    } catch (RuntimeException failure) {
-                        onFailure.accept(failure);
-                    }
-                });
+        if (checked == null) {
+            return false;
+        }
+        List<Sql> steps = jdbc.dialect().usingIndexes(checked);
+        return sendWithCommit(
+                transaction,
+                jdbc,
+                new LastStatements(
+                        last -> steps.forEach(last::execute),
+                        failure -> SqlErrors.isDivisionByZero(failure) ? missingRow.get() : explainer.apply(failure)));
     }
 
-    /** Returns a handler for {@link #changeWithCommit} that throws the given exception if a row is missing. */
-    public static Consumer<RuntimeException> failWith(Supplier<RuntimeException> missingRow) {
-        return failure -> {
-            throw SqlErrors.isDivisionByZero(failure) ? missingRow.get() : failure;
-        };
+    /** Explains the failure of {@link LastStatements} as that of any other statement. */
+    public RuntimeException explain(RuntimeException failure) {
+        return failure instanceof DataAccessException error && SqlErrors.isTableUnusable(error)
+                ? runInside(jdbc -> explainer.explain(jdbc, error))
+                : failure;
     }
 
     /** Deletes one row. If it is missing, this call or the commit throws the given exception. */
     public void deleteRowLast(Session jdbc, Sql delete, Supplier<RuntimeException> failure) {
-        if (!changeWithCommit(require(), jdbc, delete, 1, failWith(failure))
+        if (!changeWithCommit(require(), jdbc, delete, 1, failure, this::explain)
                 && jdbc.dialect().updateInCallersTransaction(jdbc, delete) != 1) {
             throw failure.get();
         }

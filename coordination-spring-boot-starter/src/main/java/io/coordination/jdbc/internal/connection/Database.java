@@ -152,10 +152,13 @@ public final class Database {
 
     /** Like {@link #runOn}. The timeout of the caller's transaction does not apply, as it does not to a commit. */
     public static <T> T callOnCallers(Connection connection, Function<Session, T> statements) {
-        return withSession(
-                new ThreadBoundDataSource(),
-                connection,
-                jdbc -> jdbc.ask(open -> Timeouts.runWithTimeout(open, () -> statements.apply(jdbc))));
+        return callWithoutTimeout(
+                connection, jdbc -> jdbc.ask(open -> Timeouts.runWithTimeout(open, () -> statements.apply(jdbc))));
+    }
+
+    /** Like {@link #callOnCallers}, without a network timeout of the starter. */
+    public static <T> T callWithoutTimeout(Connection connection, Function<Session, T> statements) {
+        return withSession(new ThreadBoundDataSource(), connection, statements);
     }
 
     /** Returns a connection that the caller may keep, and must close. */

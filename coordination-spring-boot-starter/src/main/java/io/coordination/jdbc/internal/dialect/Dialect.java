@@ -8,7 +8,6 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -198,7 +197,7 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return new Sql(now());
     }
 
-    /** Whether several statements can be sent as one, and a failure of one ends the transaction. */
+    /** Whether several statements can be sent as one, and a failure of one ends the transaction. The last may be a commit. */
     default boolean canPipeline(JdbcOperations jdbc) {
         return false;
     }
@@ -309,11 +308,6 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
 
     /** Returns a statement that runs a change, and divides by zero unless it has changed this number of rows. Returns null if the database has none. */
     default @Nullable Sql failUnlessChanged(Sql change, int rows) {
-        return null;
-    }
-
-    /** Returns a function that joins statements with the commit of the caller's transaction, or null if none can. */
-    default @Nullable Function<List<Sql>, Sql> joinWithCommit(JdbcOperations jdbc) {
         return null;
     }
 

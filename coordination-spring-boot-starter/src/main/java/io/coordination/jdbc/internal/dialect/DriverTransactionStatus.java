@@ -73,9 +73,7 @@ public enum DriverTransactionStatus {
     public static Connection unwrap(Connection connection) {
         try {
             DriverTransactionStatus driver = of(connection);
-            return driver == null
-                    ? connection
-                    : (Connection) RollbackObserver.bypass(connection).unwrap(driver.type);
+            return driver == null ? connection : (Connection) connection.unwrap(driver.type);
         } catch (SQLException closed) {
             return connection;
         }
@@ -92,9 +90,7 @@ public enum DriverTransactionStatus {
 
     private static @Nullable String read(Connection connection) throws SQLException {
         DriverTransactionStatus driver = of(connection);
-        return driver == null
-                ? null
-                : driver.readStatus(RollbackObserver.bypass(connection).unwrap(driver.type));
+        return driver == null ? null : driver.readStatus(connection.unwrap(driver.type));
     }
 
     private @Nullable String readStatus(Object connection) {

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
@@ -94,23 +92,8 @@ public record MySqlDialect() implements Dialect {
                 (Connection connection) -> DEDICATED.getOrDefault(DriverTransactionStatus.unwrap(connection), false)));
     }
 
-    @Override
-    public @Nullable Function<List<Sql>, Sql> joinWithCommit(JdbcOperations jdbc) {
-        return isMariaDb(jdbc) ? MariaDbBlock::withCommit : null;
-    }
-
     public static boolean isMariaDb(JdbcOperations jdbc) {
         return jdbc.execute(RollbackBehavior::of) == RollbackBehavior.MARIADB;
-    }
-
-    /** Only within a {@link MariaDbBlock}. */
-    @Override
-    public Sql failUnlessChanged(Sql change, int rows) {
-        return new Sql("")
-                .add(change)
-                .add(
-                        "; if row_count() <> " + rows
-                                + " then signal sqlstate '22012' set message_text = 'The row was changed by another transaction'; end if");
     }
 
     /** Before {@code execute} runs a write, Connector/J asks the server whether the session is read-only. */

@@ -11,11 +11,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
@@ -229,14 +227,6 @@ public record PostgresDialect() implements Dialect {
         return new Sql("cross join lateral (select * from " + table + " " + alias + " where ")
                 .add(condition)
                 .add(" limit 1) " + alias);
-    }
-
-    @Override
-    public @Nullable Function<List<Sql>, Sql> joinWithCommit(JdbcOperations jdbc) {
-        return canPipeline(jdbc)
-                ? statements ->
-                        new Sql("").addEach(statements, "; ", sql -> sql).add("; commit")
-                : null;
     }
 
     @Override

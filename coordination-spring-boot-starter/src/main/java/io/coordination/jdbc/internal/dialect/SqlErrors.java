@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransientConnectionException;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies the errors of PostgreSQL, MariaDB, MySQL and H2. */
@@ -56,8 +57,13 @@ public final class SqlErrors {
     /** The MariaDB and MySQL error codes for a read-only server, followed by the H2 code. */
     private static final Set<Integer> READ_ONLY_CODES = Set.of(1290, 1836, 90097);
 
-    private static final int LOCK_TABLE_FULL = 1206;
     private static final int NEEDS_ROW_BASED_LOG = 1665;
+
+    /**
+     * The SQL states of deferred constraints and triggers, and of PostgreSQL's failed or idle transactions. MariaDB's driver
+     * reports a lost reply with 25S03, so that class does not count as a whole.
+     */
+    private static final Pattern REFUSAL_STATE = Pattern.compile("09|2[1237F]|3[89]|4[245]|P0|25P");
 
     private SqlErrors() {}
 
@@ -80,13 +86,14 @@ public final class SqlErrors {
     }
 
     /**
-     * Whether the error is a response from the database, which means that the statement has ended. Otherwise the
-     * statement may still be running.
+     * Whether the server's own error says that it has refused a commit. After any other failure, the commit may have
+     * happened, even if the connection is open: a driver or a proxy may have replaced it.
      */
-    public static boolean isServerResponse(Exception failure) {
-        return isStatementError(failure)
-                || sqlState(failure).startsWith("25")
-                || sqlState(failure).startsWith("P0");
+    public static boolean isCommitRefused(Exception failure) {
+        return !isConnectionFailure(failure)
+                && (isLockConflict(failure)
+                        || isReadOnly(failure)
+                        || REFUSAL_STATE.matcher(sqlState(failure)).lookingAt());
     }
 
     /** Whether a connection could not be obtained or was lost, also because the server is starting, stopping or full. */
@@ -171,11 +178,6 @@ public final class SqlErrors {
      */
     private static boolean wasRolledBack(Exception failure) {
         return sqlState(failure).startsWith("40") && !sqlState(failure).equals("40003");
-    }
-
-    /** Whether MariaDB and MySQL always roll back the whole transaction after this error. */
-    static boolean endsMySqlTransaction(SQLException failure) {
-        return Set.of(DEADLOCK, RECORD_CHANGED, LOCK_TABLE_FULL).contains(failure.getErrorCode());
     }
 
     public static boolean isLockTimeout(Exception failure) {

@@ -15,6 +15,7 @@ import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.MissingTableException;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import io.coordination.runtime.internal.WarningLimit;
@@ -27,13 +28,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.PermissionDeniedDataAccessException;
+import org.springframework.dao.TransientDataAccessResourceException;
 
 /** The database that has the fence table: that of the application, or the default one of its router. Thread-safe. */
 public final class FenceDatabase implements AutoCloseable {
@@ -69,6 +74,9 @@ public final class FenceDatabase implements AutoCloseable {
     private final SerialTask sweeper;
     private final WarningLimit warning = new WarningLimit();
     private final AtomicBoolean isDown = new AtomicBoolean();
+
+    /** By the name of a transaction and of its locks. See {@link MarkerRow}. */
+    final Map<String, Boolean> toleratesMarkerRow = new ConcurrentHashMap<>();
 
     private volatile boolean hasRaised;
     private volatile String connectionProblem = "";
@@ -281,6 +289,26 @@ public final class FenceDatabase implements AutoCloseable {
                 && caller.dialect().equals(known.dialect())
                 && ((isDirect && !isRouted()) || caller.dialect().reachesTable(caller, rows.table(), rows.catalog()));
         return !reaches ? Access.NONE : isDirect ? Access.DIRECT : Access.UNCERTAIN;
+    }
+
+    /** Says what to do if a transaction of the application cannot write the table. */
+    RuntimeException explain(RuntimeException failure) {
+        String start = "The transaction is not committed, because its fencing token cannot be checked in the table "
+                + table.name() + ": ";
+        String error = LogText.of(String.valueOf(
+                NestedExceptionUtils.getMostSpecificCause(failure).getMessage()));
+        if (SqlErrors.isAccessDenied(failure)) {
+            return new PermissionDeniedDataAccessException(
+                    start + "its user or role lacks a grant (" + error
+                            + "). Grant it select, insert and update on that table, and usage of its schema.",
+                    failure);
+        }
+        return SqlErrors.isReadOnly(failure)
+                ? new TransientDataAccessResourceException(
+                        start + "the transaction or its server is read-only (" + error
+                                + "). If it only reads, declare it with @Transactional(readOnly = true).",
+                        failure)
+                : failure;
     }
 
     /** Whether the last call has failed. If so, the database is tried again in the background. */

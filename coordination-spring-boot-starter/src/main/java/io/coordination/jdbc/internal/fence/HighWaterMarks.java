@@ -14,7 +14,6 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -171,9 +170,8 @@ public final class HighWaterMarks {
                 update.id(),
                 update.number());
         ThreadTransaction open = transaction.require();
-        Consumer<RuntimeException> onFailure = CallersTransaction.failWith(() -> new TransactionAbortedException(""));
-        open.beforeCommit(() -> run(jdbc -> jdbc.dialect().canPipeline(jdbc)
-                && CallersTransaction.changeWithCommit(open, jdbc, confirmation, 1, onFailure)));
+        open.beforeCommit(() -> run(jdbc -> CallersTransaction.changeWithCommit(
+                open, jdbc, confirmation, 1, () -> new TransactionAbortedException(""), transaction::explain)));
     }
 
     /** Fails if the database has rolled back the number, unless the commit would notice that anyway. */

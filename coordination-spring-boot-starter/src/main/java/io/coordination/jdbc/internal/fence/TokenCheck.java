@@ -1,7 +1,7 @@
 package io.coordination.jdbc.internal.fence;
 
+import io.coordination.TransactionAbortedException;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
-import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -17,11 +17,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /** The second step of fencing: a commit requires its tokens to be the highest, and later holders wait until it is done. */
-record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction transaction, List<LeaseFence> fences) {
+record TokenCheck(
+        FenceDatabase database,
+        TokenRaiser raiser,
+        ThreadTransaction transaction,
+        List<LeaseFence> fences,
+        @Nullable MarkerRow marker) {
 
     /** @param isStrict whether the transaction cannot change a row that is newer than its snapshot */
     void run(Session jdbc, Access access, boolean isStrict) {
@@ -30,7 +35,7 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
         boolean isDirect = isRaised && access == Access.DIRECT;
         // A router may have chosen a read-only pool
         if (rows != null && isDirect && !isStrict && !database.isRouted()) {
-            checkWithCommit(jdbc, rows);
+            checkDirectly(jdbc, rows);
             return;
         }
         // H2 would roll back the whole transaction
@@ -50,29 +55,46 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
         fences.forEach(LeaseFence::requireCurrent);
     }
 
-    /**
-     * A later holder that has locked the row may be waiting for the rows of this transaction. So where possible, the check
-     * waits only after it has looked for such a holder. The workers of one lease often wait for each other, and skip that.
-     */
-    private void checkWithCommit(Session jdbc, FenceRows rows) {
-        boolean waits = rows.noWaitPrefix().isEmpty() || !fences.get(0).lease.isAcquiredByCallingThread();
-
-        Runnable runAlone = () -> {
-            if (!Database.callOnCallers(jdbc.connection(), last -> check(last, rows, fences))) {
-                throw refuse();
-            }
-        };
-        Sql check = rows.checkSql(waits ? rows.writePrefix() : rows.noWaitPrefix(), fences);
-        Consumer<RuntimeException> onFailure = failure -> {
-            if (waits || !SqlErrors.isLockTimeout(failure)) {
-                throw SqlErrors.isDivisionByZero(failure) ? refuse() : failure;
-            }
-            requireNoLaterToken(rows);
-            runAlone.run();
-        };
-        if (!CallersTransaction.changeWithCommit(transaction, jdbc, check, fences.size(), onFailure)) {
-            runAlone.run();
+    private void checkDirectly(Session jdbc, FenceRows rows) {
+        if (CallersTransaction.changeWithCommit(
+                transaction, jdbc, rows.checkSql(fences), fences.size(), this::refuse, database::explain)) {
+            return;
         }
+        try {
+            if (checkBeforeCommit(jdbc, rows)) {
+                return;
+            }
+        } catch (DataAccessException failure) {
+            throw database.explain(failure);
+        }
+        throw marker == null || marker.isStored(jdbc) ? refuse() : new TransactionAbortedException(transaction.name());
+    }
+
+    /**
+     * A later holder that has locked the row may be waiting for the rows of this transaction. So where possible, the check waits
+     * only after it has looked for such a holder. The workers of one lease often wait for each other, and skip that.
+     */
+    private boolean checkBeforeCommit(Session jdbc, FenceRows rows) {
+        if (!rows.noWaitPrefix().isEmpty() && fences.get(0).lease.isAcquiredByCallingThread()) {
+            try {
+                return passes(jdbc, rows.checkSql(rows.noWaitPrefix(), fences));
+            } catch (DataAccessException failure) {
+                if (!SqlErrors.isLockTimeout(failure)) {
+                    throw failure;
+                }
+                requireNoLaterToken(rows);
+            }
+        }
+        return passes(jdbc, rows.checkSql(fences));
+    }
+
+    private boolean passes(Session jdbc, Sql check) {
+        boolean hasPassed =
+                countChanges(jdbc, marker == null ? check : check.add(marker.conditionSuffix())) == fences.size();
+        if (hasPassed && marker != null) {
+            marker.confirm();
+        }
+        return hasPassed;
     }
 
     private void requireNoLaterToken(FenceRows rows) {
@@ -86,13 +108,17 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
     }
 
     private static boolean check(Session jdbc, FenceRows rows, List<LeaseFence> fences) {
+        return countChanges(jdbc, rows.checkSql(fences)) == fences.size();
+    }
+
+    private static int countChanges(Session jdbc, Sql update) {
         jdbc.dialect().limitLockWait(jdbc);
         Statements statements = new Statements(jdbc);
-        List<AtomicInteger> counts = jdbc.dialect().usingIndexes(rows.checkSql(fences)).stream()
+        List<AtomicInteger> counts = jdbc.dialect().usingIndexes(update).stream()
                 .map(statements::count)
                 .toList();
         statements.send();
-        return counts.stream().mapToInt(AtomicInteger::get).sum() == fences.size();
+        return counts.stream().mapToInt(AtomicInteger::get).sum();
     }
 
     /** The row may only have been deleted, so the next transaction raises the token again. */

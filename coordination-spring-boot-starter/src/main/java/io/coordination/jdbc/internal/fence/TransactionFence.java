@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ public final class TransactionFence {
         CURRENT,
         /** It may be older, so the call is refused whenever another holder has committed since. */
         COMPARED,
+
         UNKNOWN
     }
 
@@ -73,6 +75,7 @@ public final class TransactionFence {
 
     private String preparedUrl = "";
     private boolean isCheckScheduled;
+    private @Nullable MarkerRow marker;
 
     private TransactionFence(
             TokenRaiser raiser, ThreadTransaction transaction, DataSource dataSource, Problems problems) {
@@ -97,9 +100,11 @@ public final class TransactionFence {
     /** Returns how the snapshot of the thread's transaction relates to a lease that has joined it. */
     public static Snapshot snapshotFor(Resource resource, FencingToken token) {
         ThreadTransaction transaction = ThreadTransaction.open();
-        return transaction == null
-                ? Snapshot.UNKNOWN
-                : snapshots(transaction).getOrDefault(new Token(resource, token), Snapshot.UNKNOWN);
+        if (transaction == null) {
+            return Snapshot.UNKNOWN;
+        }
+        MarkerRow.onInnerLock(transaction);
+        return snapshots(transaction).getOrDefault(new Token(resource, token), Snapshot.UNKNOWN);
     }
 
     private static Map<Token, Snapshot> snapshots(ThreadTransaction transaction) {
@@ -123,20 +128,28 @@ public final class TransactionFence {
         List<LeaseFence> added = raiser.fencesOf(leases);
         if (prepare(added)) {
             add(added);
-            if (!transaction.isReadOnly()) {
-                connection.tryObserve(() -> {
-                    if (!transaction.isCompleting()) {
-                        transaction.watch();
-                    }
-                });
+            if (!transaction.isReadOnly() && !connection.isUnused()) {
+                writeMarker();
             }
             watch();
         }
     }
 
+    private void writeMarker() {
+        MarkerRow written = MarkerRow.tryWrite(database, transaction, fences.keySet());
+        if (written != null) {
+            marker = written;
+            // The check usually confirms the marker, which then needs no query
+            transaction.watch(() -> {
+                check();
+                return call(written::isStored);
+            });
+        }
+    }
+
     /** Makes the commit fail if the database rolls back on its own. Leaves an unused lazy connection alone. */
     public void watch() {
-        if (!connection.isUnused() && !connection.isObserved()) {
+        if (!connection.isUnused()) {
             transaction.watch();
         }
     }
@@ -230,12 +243,12 @@ public final class TransactionFence {
 
     /** A lost lease fails either way, but programs that use the guard expect the exception for a stale token. */
     private void requireNoSuccessor(List<LeaseFence> lost) {
-        raiser.unlessDown(() -> raiser.refresh(lost));
+        AtomicBoolean isRefreshed = new AtomicBoolean();
+        raiser.unlessDown(() -> isRefreshed.set(raiser.refresh(lost)));
         FenceRows rows = database.rows();
-        Function<LeaseFence, FenceRow> stored =
-                rows == null || raiser.unraised(lost).isEmpty() || call(this::access) == Access.NONE
-                        ? LeaseFence::raisedRow
-                        : call(jdbc -> rows.read(jdbc, lost));
+        Function<LeaseFence, FenceRow> stored = rows == null || isRefreshed.get() || call(this::access) == Access.NONE
+                ? LeaseFence::raisedRow
+                : call(jdbc -> rows.read(jdbc, lost));
         for (LeaseFence fence : lost) {
             if (stored.apply(fence).token() > fence.token()) {
                 throw fence.toStaleException();
@@ -315,6 +328,9 @@ public final class TransactionFence {
     }
 
     private void check() {
+        if (!isCheckScheduled) {
+            return;
+        }
         isCheckScheduled = false;
         // Another thread has taken over such a lease, and has closed it
         fences.keySet().removeIf(fence -> fence.lease.isReleased() && fence.lease.isAcquiredByCallingThread());
@@ -342,7 +358,8 @@ public final class TransactionFence {
                 groups.computeIfAbsent(kind, unused -> new ArrayList<>()).add(fence);
             }
             groups.forEach((kind, group) -> FenceRows.split(group)
-                    .forEach(part -> new TokenCheck(database, raiser, transaction, part).run(jdbc, kind, isStrict)));
+                    .forEach(part ->
+                            new TokenCheck(database, raiser, transaction, part, marker).run(jdbc, kind, isStrict)));
             return access;
         });
         checked.forEach(fence -> fence.hasCommitted = true);

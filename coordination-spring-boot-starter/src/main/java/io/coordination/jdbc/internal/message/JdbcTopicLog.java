@@ -66,9 +66,11 @@ public final class JdbcTopicLog implements TopicLog {
             return true;
         });
         if (inTransaction) {
-            outbox.translateErrors(() -> outbox.transaction.runInside(
-                            jdbc -> TransactionMessages.of(MessageInserts.on(jdbc, tables, outbox, topic), jdbc)))
-                    .add(message, onCommit);
+            outbox.translateErrors(() -> outbox.transaction.runInside(jdbc -> {
+                TransactionMessages.of(MessageInserts.on(jdbc, tables, outbox, topic))
+                        .add(jdbc, message, onCommit);
+                return true;
+            }));
         } else {
             outbox.translateErrors(() -> outbox.transaction.runOutside(jdbc -> insertAlone(jdbc, message)));
             onCommit.run();

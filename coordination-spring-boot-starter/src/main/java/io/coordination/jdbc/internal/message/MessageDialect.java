@@ -1,18 +1,16 @@
 package io.coordination.jdbc.internal.message;
 
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.MariaDbBlock;
 import io.coordination.jdbc.internal.dialect.MySqlDialect;
 import io.coordination.jdbc.internal.dialect.PostgresDialect;
 import io.coordination.jdbc.internal.dialect.Sql;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
-import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 
 /** The statements of durable topics that differ between databases. */
 sealed interface MessageDialect {
@@ -36,23 +34,24 @@ sealed interface MessageDialect {
         return null;
     }
 
-    /** Runs an insert, and returns the addresses that {@link #updateOwnRows} needs, in the order of the ids. */
-    default List<String> insertOwnRows(JdbcOperations jdbc, Sql insert, List<String> ids) {
-        jdbc.update(insert.text(), insert.values());
-        return ids;
+    /** Adds an insert of one row. The result gets the address that {@link #updateOwnRows} needs. */
+    default List<String> insertOwnRow(Statements statements, Sql insert, String id) {
+        statements.execute(insert);
+        return List.of(id);
     }
 
     /**
-     * Updates rows that this transaction has inserted, and returns the ids of those that still exist. Under
+     * Adds an update of rows that this transaction has inserted. The result gets the ids of those that still exist. Under
      * {@code SERIALIZABLE}, that conflicts with no other transaction.
      */
     default List<String> updateOwnRows(
-            JdbcOperations jdbc, String table, Sql assignment, List<String> ids, List<String> addresses) {
+            Statements statements, String table, Sql assignment, List<String> ids, List<String> addresses) {
         Sql condition = new Sql(" where ").add(dialect().in("id", ids));
-        Sql update = new Sql("update " + dialect().tableReferenceById(table) + " set ")
+        AtomicInteger count = statements.count(new Sql("update " + dialect().tableReferenceById(table) + " set ")
                 .add(assignment)
-                .add(condition);
-        return jdbc.update(update.text(), update.values()) == ids.size()
+                .add(condition));
+        Session jdbc = statements.flush();
+        return count.get() == ids.size()
                 ? ids
                 : dialect()
                         .query(
@@ -120,15 +119,14 @@ sealed interface MessageDialect {
         }
 
         @Override
-        public List<String> insertOwnRows(JdbcOperations jdbc, Sql insert, List<String> ids) {
-            return jdbc.query(
-                    insert.text() + " returning cast(ctid as text)", (row, index) -> row.getString(1), insert.values());
+        public List<String> insertOwnRow(Statements statements, Sql insert, String id) {
+            return statements.query(insert.add(" returning cast(ctid as text)"), (row, index) -> row.getString(1));
         }
 
         /** Finds the rows by their physical addresses, because a scan of the table or of an index takes predicate locks. */
         @Override
         public List<String> updateOwnRows(
-                JdbcOperations jdbc, String table, Sql assignment, List<String> ids, List<String> addresses) {
+                Statements statements, String table, Sql assignment, List<String> ids, List<String> addresses) {
             Sql update = new Sql("update " + table + " set ")
                     .add(assignment)
                     .add(" where ctid = any(cast(cast(? as text[]) as tid[])) and ", (Object)
@@ -137,25 +135,10 @@ sealed interface MessageDialect {
                     .add(" returning id");
             List<Sql> steps = dialect.usingIndexes(update);
 
-            if (!dialect.canPipeline(jdbc)) {
-                jdbc.execute(steps.get(0).text());
-                List<String> updated = jdbc.query(update.text(), (row, index) -> row.getString(1), update.values());
-                jdbc.execute(steps.get(2).text());
-                return updated;
-            }
-            return queryAfterSetting(jdbc, new Sql("").addEach(steps, "; ", step -> step));
-        }
-
-        /** Runs several statements in one round trip, and returns the rows of the second. */
-        private static List<String> queryAfterSetting(JdbcOperations jdbc, Sql statements) {
-            return Objects.requireNonNull(jdbc.execute(statements.text(), (PreparedStatement statement) -> {
-                new ArgumentPreparedStatementSetter(statements.values()).setValues(statement);
-                statement.execute();
-                statement.getMoreResults();
-                try (ResultSet rows = statement.getResultSet()) {
-                    return new RowMapperResultSetExtractor<>((row, index) -> row.getString(1)).extractData(rows);
-                }
-            }));
+            statements.execute(steps.get(0));
+            List<String> updated = statements.query(update, (row, index) -> row.getString(1));
+            statements.execute(steps.get(2));
+            return updated;
         }
     }
 }

@@ -46,12 +46,12 @@ public final class OutboxWriter {
 
     public OutboxWriter(DataSource dataSource, OutboxTable table, String cluster) {
         this.tables = new TableSet(Feature.OUTBOX, table.name());
-        this.transaction = new CallersTransaction(dataSource, tables);
         this.database = tables.in(dataSource, NETWORK_TIMEOUT);
         this.table = table;
         this.keys = new OutboxKeys(cluster);
         this.headers = new HeadersColumn(database, List.of(table.name()));
         this.location = new TableLocation(database, table.name());
+        this.transaction = new CallersTransaction(dataSource, tables, location::isReachedBy);
     }
 
     /**

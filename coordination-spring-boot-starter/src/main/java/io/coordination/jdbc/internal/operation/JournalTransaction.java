@@ -5,18 +5,17 @@ import io.coordination.jdbc.internal.connection.PoolState;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.transaction.LastStatements;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.journal.End;
 import io.coordination.journal.Journal;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.DataAccessException;
 
 /** The calling thread's transaction, as seen by the journal. */
 public final class JournalTransaction implements Journal.Transaction {
@@ -77,23 +76,16 @@ public final class JournalTransaction implements Journal.Transaction {
     public boolean endWithCommit(End end, Consumer<Commit> onSent) {
         transaction.watch();
         Sql insert = statements.runInside(jdbc -> inserts.buildEndInsert(jdbc, end));
-        Consumer<Runnable> wrapper = commit -> {
-            Commit result = Commit.UNANSWERED;
-            try {
-                statements.runInside(jdbc -> {
-                    commit.run();
-                    return jdbc;
+        LastStatements last = new LastStatements(
+                pipeline -> {
+                    pipeline.execute(insert);
+                    pipeline.whenSent(() -> onSent.accept(Commit.CONFIRMED));
+                },
+                failure -> {
+                    onSent.accept(SqlErrors.isCommitRefused(failure) ? Commit.REFUSED : Commit.UNANSWERED);
+                    return statements.explain(failure);
                 });
-                result = Commit.CONFIRMED;
-            } catch (DataAccessException failure) {
-                result = SqlErrors.isServerResponse(failure) ? Commit.REFUSED : Commit.UNANSWERED;
-                throw failure;
-            } finally {
-                onSent.accept(result);
-            }
-        };
-        return statements.runInside(jdbc -> jdbc.dialect().canPipeline(jdbc)
-                && CallersTransaction.sendWithCommit(transaction, jdbc, List.of(insert), wrapper));
+        return statements.runInside(jdbc -> CallersTransaction.sendWithCommit(transaction, jdbc, last));
     }
 
     @Override

@@ -61,7 +61,8 @@ public final class JdbcTimerStore implements TimerStore {
         this.outbox = outbox;
         this.timerTable = new TableSet(Feature.TIMER, outbox.table.name());
         this.database = new Database(connections, DurableTables.TIMEOUT, timerTable);
-        this.transaction = new CallersTransaction(outbox.transaction.dataSource(), timerTable);
+        this.transaction =
+                new CallersTransaction(outbox.transaction.dataSource(), timerTable, tables.location::isReachedBy);
         this.writer = new TimerWriter(tables, outbox, transaction);
         this.format = new CachedRead<>(() -> database, () -> prepare(createTable));
     }

@@ -70,7 +70,7 @@ final class TimerWriter {
 
     private static boolean cancel(Row row) {
         Dialect dialect = row.jdbc.dialect();
-        Sql delete = new Sql(dialect.deleteByIdPrefix(row.table));
+        Sql delete = new Sql("delete from " + row.table);
         boolean existed = row.insertOrChange(new Sql("'', '', '', ?", TimerStore.NONE), delete);
         if (!existed) {
             // Without the stamp, an old snapshot would also find the timer that has fired, and fail

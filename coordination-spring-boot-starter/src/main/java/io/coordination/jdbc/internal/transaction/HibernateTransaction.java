@@ -1,13 +1,17 @@
 package io.coordination.jdbc.internal.transaction;
 
 import jakarta.persistence.EntityManager;
+import java.sql.Connection;
+import java.util.Map;
 import java.util.function.Predicate;
+import javax.sql.DataSource;
 import org.hibernate.FlushMode;
 import org.hibernate.HibernateException;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.resource.transaction.spi.TransactionObserver;
 import org.jspecify.annotations.Nullable;
+import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The Hibernate session that commits a transaction. Its commit flushes first, and so runs application code. */
@@ -45,8 +49,42 @@ public final class HibernateTransaction implements TransactionObserver {
         return new HibernateException(reason.getMessage(), reason);
     }
 
+    /** Finds a session that keeps its connection between transactions, as with open-in-view. Returns null if there is none. */
+    static @Nullable HibernateTransaction findEnded(DataSource dataSource) {
+        for (Map.Entry<Object, Object> resource :
+                TransactionSynchronizationManager.getResourceMap().entrySet()) {
+            EntityManager entityManager = EntityManagers.of(resource.getValue());
+            if (entityManager != null
+                    && resource.getKey() instanceof EntityManagerFactoryInfo factory
+                    && dataSource.equals(factory.getDataSource())
+                    && entityManager.getDelegate() instanceof SessionImplementor session) {
+                HibernateTransaction last = new HibernateTransaction(session);
+                if (last.isConnected() && !last.isInProgress()) {
+                    return last;
+                }
+            }
+        }
+        return null;
+    }
+
+    Connection connection() {
+        return session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
+    }
+
+    boolean hasOpenResult() {
+        return session.getJdbcCoordinator()
+                .getLogicalConnection()
+                .getResourceRegistry()
+                .hasRegisteredResources();
+    }
+
     boolean hasSession(Object other) {
         return session == other;
+    }
+
+    boolean isHeldBy(Object resource) {
+        EntityManager entityManager = EntityManagers.of(resource);
+        return entityManager != null && hasSession(entityManager.getDelegate());
     }
 
     boolean isInProgress() {

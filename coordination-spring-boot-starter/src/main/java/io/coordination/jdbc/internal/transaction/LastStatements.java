@@ -1,18 +1,14 @@
 package io.coordination.jdbc.internal.transaction;
 
-import io.coordination.jdbc.internal.dialect.Sql;
-import java.util.List;
+import io.coordination.jdbc.internal.connection.Statements;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
- * The statements that share a round trip with the commit. The process cannot pause between the two, and if a statement
- * fails, the server skips the commit. They belong to one feature, because a failure would not show whose it is.
+ * The statements that share a round trip with the commit, on PostgreSQL. The process cannot pause between the two, and if a
+ * statement fails, the server skips the commit. They belong to one feature, because a failure would not show whose it is.
  *
- * @param statements called just before the commit, and must return the same list each time
- * @param joinWithCommit returns one text for the statements and the commit
- * @param wrapper runs that round trip, and may replace its failure
+ * @param statements adds them, just before the commit
+ * @param onFailure gets the failure of that round trip, and returns the exception for the caller
  */
-public record LastStatements(
-        Supplier<List<Sql>> statements, Function<List<Sql>, Sql> joinWithCommit, Consumer<Runnable> wrapper) {}
+public record LastStatements(Consumer<Statements> statements, UnaryOperator<RuntimeException> onFailure) {}

@@ -1,14 +1,11 @@
 package io.coordination.jdbc.internal.transaction;
 
-import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.support.TransactionSynchronization;
 
 /**
  * Finds out whether the database has rolled back a transaction on its own. PostgreSQL remembers that until the end of
@@ -16,6 +13,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
  * transaction as soon as work depends on it. If the marker is gone before the commit, so is that work.
  */
 final class RollbackWatch {
+
+    /** @param isRow whether it is a row of the starter's tables, which the release of an earlier savepoint keeps */
+    private record Marker(boolean isRow, Supplier<TransactionState> check) {}
 
     /** Null if there is nothing to watch. */
     private final @Nullable TransactionConnection connection;
@@ -32,9 +32,6 @@ final class RollbackWatch {
     private int openSavepoints;
     private @Nullable Marker marker;
 
-    /** Tests whether the driver has closed the connection. Set just before the commit. */
-    private @Nullable BooleanSupplier isClosed;
-
     RollbackWatch(@Nullable TransactionConnection connection, boolean seesAllSavepoints) {
         this.connection = connection;
         this.seesAllSavepoints = seesAllSavepoints;
@@ -47,14 +44,19 @@ final class RollbackWatch {
     void start() {
         isWatching = true;
         if (marker == null && connection != null && !isInSavepoint() && connection.needsMarker()) {
-            marker = connection.leaveMarker();
+            Supplier<TransactionState> check = connection.leaveMarker();
+            marker = check == null ? null : new Marker(false, check);
         }
     }
 
     void start(BooleanSupplier isRowStored) {
         isWatching = true;
         if (connection != null && marker == null && connection.needsMarker()) {
-            marker = Marker.ofRow(isRowStored);
+            marker = new Marker(
+                    true,
+                    () -> isRowStored.getAsBoolean()
+                            ? TransactionState.MAY_HAVE_COMMITTED
+                            : TransactionState.ROLLED_BACK);
             savepointsAfterMarker.clear();
         }
     }
@@ -97,13 +99,9 @@ final class RollbackWatch {
         }
     }
 
-    private boolean isKnownRolledBack() {
-        return connection != null && (hasLostSavepoint || connection.hasRolledBack);
-    }
-
     TransactionState check() {
 
-        if (isKnownRolledBack()) {
+        if (connection != null && hasLostSavepoint) {
             return TransactionState.ROLLED_BACK;
         }
         if (!isWatching || connection == null) {
@@ -119,32 +117,8 @@ final class RollbackWatch {
         return connection.commitsImplicitly() ? TransactionState.MAY_HAVE_COMMITTED : TransactionState.INTACT;
     }
 
-    /** Returns {@link Marker#commitIfIntact}, or null if the check must come first. */
-    @Nullable
-    Function<List<Sql>, TransactionState> checkWithCommit() {
-        return marker == null || isKnownRolledBack() || hasReplacedMarker || requiresLiveConnection
-                ? null
-                : marker.commitIfIntact();
-    }
-
     /** Whether {@link #check} would have noticed a rollback. */
     boolean isReliable() {
         return isWatching && (connection == null || marker != null || !connection.needsMarker());
-    }
-
-    void beforeCommitIsSent() {
-        if (isWatching && connection != null) {
-            isClosed = connection.closedCheck();
-        }
-    }
-
-    /** A commit that fails on an open connection was refused by the database. Otherwise, only its reply may be lost. */
-    int statusAfterFailedCommit(int reportedStatus) {
-        if (isClosed == null) {
-            return reportedStatus;
-        }
-        return isClosed.getAsBoolean()
-                ? TransactionSynchronization.STATUS_UNKNOWN
-                : TransactionSynchronization.STATUS_ROLLED_BACK;
     }
 }

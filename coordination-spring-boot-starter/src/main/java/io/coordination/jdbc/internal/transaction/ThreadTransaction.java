@@ -1,7 +1,10 @@
 package io.coordination.jdbc.internal.transaction;
 
+import static io.coordination.jdbc.internal.transaction.OptionalLibraries.HAS_HIBERNATE;
+import static io.coordination.jdbc.internal.transaction.OptionalLibraries.HAS_JDBC;
+import static io.coordination.jdbc.internal.transaction.OptionalLibraries.HAS_JPA;
+
 import io.coordination.TransactionAbortedException;
-import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.TransactionState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,16 +12,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * A Spring transaction of the calling thread. Every feature asks here whether it runs inside a transaction, and how
@@ -35,11 +37,6 @@ import org.springframework.util.ClassUtils;
  */
 public final class ThreadTransaction {
 
-    private static final boolean HAS_JDBC = isPresent("org.springframework.jdbc.core.JdbcTemplate");
-    private static final boolean HAS_JPA = isPresent("jakarta.persistence.EntityManager")
-            && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
-    private static final boolean HAS_HIBERNATE = HAS_JPA && isPresent("org.hibernate.Session");
-
     private static final ThreadLocal<@Nullable ThreadTransaction> INNERMOST = new ThreadLocal<>();
 
     /** The listener of a transaction's manager. */
@@ -47,6 +44,9 @@ public final class ThreadTransaction {
 
         /** Whether no other code can run between the checks of the transaction and the manager's commit. */
         boolean isLastBeforeCommit(ThreadTransaction transaction);
+
+        /** Whether the tracker is sure to be told of the end, because no other listener can throw before it. */
+        boolean isOnlyListener();
     }
 
     private enum Phase {
@@ -70,6 +70,7 @@ public final class ThreadTransaction {
 
     private final @Nullable HibernateTransaction hibernate;
     final RollbackWatch rollbackWatch;
+    final CommitOutcome commit = new CommitOutcome();
 
     private final Map<Object, Object> attributes = new HashMap<>(0);
     private final List<Runnable> commitActions = new ArrayList<>(0);
@@ -84,8 +85,12 @@ public final class ThreadTransaction {
 
     private volatile Phase phase = Phase.RUNNING;
     private boolean isSuspended;
+
+    /** Whether the manager has committed or rolled back, so that the connection has no work of this transaction. */
+    boolean isEndConfirmed;
+
     private @Nullable LastStatements last;
-    private boolean isCommitSent;
+
     private volatile boolean isVerified;
 
     /** The reason why the transaction must not commit, which its caller has yet to receive. */
@@ -105,10 +110,6 @@ public final class ThreadTransaction {
         TransactionSynchronizationManager.registerSynchronization(transaction.new Lifecycle());
         INNERMOST.set(transaction);
         return transaction;
-    }
-
-    private static boolean isPresent(String className) {
-        return ClassUtils.isPresent(className, ThreadTransaction.class.getClassLoader());
     }
 
     private boolean isSessionOfOuter(Object session) {
@@ -176,9 +177,6 @@ public final class ThreadTransaction {
         }
         if (hibernate != null) {
             hibernate.stopObserving();
-        }
-        if (connection != null) {
-            connection.stopObserving();
         }
     }
 
@@ -269,8 +267,7 @@ public final class ThreadTransaction {
     }
 
     /**
-     * Like {@link #watch()}, for a caller that has just inserted a row, which saves a round trip. No other transaction
-     * may be able to store the same row.
+     * Like {@link #watch()}, for a caller that has just written a row, which then serves as the marker. No other transaction may be able to store the same row.
      */
     public void watch(BooleanSupplier isRowStored) {
         rollbackWatch.start(isRowStored);
@@ -301,7 +298,7 @@ public final class ThreadTransaction {
 
     /** Runs the action just before the commit. If it throws, the transaction is rolled back. */
     public void beforeCommit(Runnable action) {
-        if (isCommitSent) {
+        if (commit.isSent()) {
             action.run();
         } else {
             commitActions.add(action);
@@ -314,24 +311,22 @@ public final class ThreadTransaction {
     }
 
     /**
-     * Schedules statements for the round trip of the commit. The manager's own commit then sends nothing.
+     * Schedules statements for the round trip of the commit. The manager's own commit then sends nothing. The caller must know that the
+     * connection {@linkplain io.coordination.jdbc.internal.dialect.Dialect#canPipeline can pipeline} them.
      *
      * @return false if other code could still run before the manager's commit, or another feature has that place
      */
     public boolean commitWith(LastStatements statements) {
-        boolean isPossible = last == null && maySendCommit();
-        if (isPossible) {
-            last = statements;
-        }
-        return isPossible;
-    }
-
-    private boolean maySendCommit() {
-        return !isCommitSent
+        boolean isPossible = last == null
+                && !commit.isSent()
                 && connection != null
                 && !isInSavepoint()
                 && tracker != null
                 && tracker.isLastBeforeCommit(this);
+        if (isPossible) {
+            last = statements;
+        }
+        return isPossible;
     }
 
     /**
@@ -376,51 +371,27 @@ public final class ThreadTransaction {
     }
 
     private void verifyAndSend() {
-        Function<List<Sql>, TransactionState> commitIfIntact = maySendCommit() ? rollbackWatch.checkWithCommit() : null;
-        if (commitIfIntact == null) {
-            requireCommittable(rollbackWatch.check());
+        TransactionState state = rollbackWatch.check();
+        if (state == TransactionState.ROLLED_BACK) {
+            throw new TransactionAbortedException(name);
+        }
+        if (state == TransactionState.MAY_HAVE_COMMITTED) {
+            rowLockChecks.values().forEach(Runnable::run);
         }
         // An action may add further actions
         for (int i = 0; i < commitActions.size(); i++) {
             commitActions.get(i).run();
         }
         isVerified = rollbackWatch.isReliable();
-        rollbackWatch.beforeCommitIsSent();
-        isCommitSent = true;
-        if (commitIfIntact != null) {
-            TransactionState state = checkWithCommit(commitIfIntact);
-            if (state == TransactionState.INTACT) {
-                return;
+        commit.markSent();
+        LastStatements statements = last;
+        if (statements != null) {
+            try {
+                Objects.requireNonNull(connection).commitWith(statements.statements());
+            } catch (RuntimeException reason) {
+                commit.onFailure(reason);
+                throw statements.onFailure().apply(reason);
             }
-            // The server has run neither the statements nor the commit
-            isCommitSent = false;
-            requireCommittable(state);
-            isCommitSent = true;
-        }
-        LastStatements sent = last;
-        if (sent != null) {
-            sent.wrapper().accept(() -> Objects.requireNonNull(connection).commitWith(sent));
-        }
-    }
-
-    private TransactionState checkWithCommit(Function<List<Sql>, TransactionState> commitIfIntact) {
-        LastStatements sent = last;
-        if (sent == null) {
-            return commitIfIntact.apply(List.of());
-        }
-        // A wrapper that hides a failure has run its statements itself
-        AtomicReference<TransactionState> state = new AtomicReference<>(TransactionState.INTACT);
-        sent.wrapper()
-                .accept(() -> state.set(commitIfIntact.apply(sent.statements().get())));
-        return Objects.requireNonNull(state.get());
-    }
-
-    private void requireCommittable(TransactionState state) {
-        if (state == TransactionState.ROLLED_BACK) {
-            throw new TransactionAbortedException(name);
-        }
-        if (state == TransactionState.MAY_HAVE_COMMITTED) {
-            rowLockChecks.values().forEach(Runnable::run);
         }
     }
 
@@ -435,18 +406,13 @@ public final class ThreadTransaction {
         return isVerified;
     }
 
-    /**
-     * Corrects the status that Spring reports. That status depends on the type of the exception, and on whether a
-     * rollback on a closed connection has failed.
-     */
-    public int correct(int reportedStatus) {
-        if (status == null || reportedStatus == TransactionSynchronization.STATUS_COMMITTED) {
-            return reportedStatus;
+    /** Passes on the status that a synchronization has got, after {@linkplain CommitOutcome correcting} it. That may happen after the other synchronizations. */
+    public void withRealStatus(int reportedStatus, IntConsumer action) {
+        if (status == null || connection == null && commit.isSent()) {
+            action.accept(reportedStatus);
+        } else {
+            commit.resolve(reportedStatus, tracker != null && tracker.isOnlyListener(), action);
         }
-        if (!isCommitSent) {
-            return TransactionSynchronization.STATUS_ROLLED_BACK;
-        }
-        return rollbackWatch.statusAfterFailedCommit(reportedStatus);
     }
 
     /** Runs before all other synchronizations, so that their {@code afterCommit} counts as outside the transaction. */
@@ -497,12 +463,15 @@ public final class ThreadTransaction {
 
         @Override
         public void afterCommit() {
+            commit.markCommitted();
+            isEndConfirmed = true;
             markEnded();
             forgetIfUntracked();
         }
 
         @Override
         public void afterCompletion(int completionStatus) {
+            isEndConfirmed |= completionStatus != STATUS_UNKNOWN;
             markEnded();
             forgetIfUntracked();
         }

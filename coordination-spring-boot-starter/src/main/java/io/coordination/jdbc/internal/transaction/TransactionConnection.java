@@ -3,9 +3,9 @@ package io.coordination.jdbc.internal.transaction;
 import io.coordination.TransactionAbortedException;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
-import io.coordination.jdbc.internal.dialect.RollbackObserver;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.TransactionState;
@@ -13,18 +13,17 @@ import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -47,18 +46,10 @@ public final class TransactionConnection {
     private final ConnectionHolder holder;
     private final @Nullable HibernateTransaction hibernate;
     private final long createdAt = System.nanoTime();
-    private final @Nullable JdbcTransactionObjectSupport managed;
+
     private @Nullable RollbackBehavior behavior;
-    private @Nullable ObservedBinding binding;
 
-    /** Set if a {@link RollbackObserver} has noticed a rollback. */
-    volatile boolean hasRolledBack;
-
-    private TransactionConnection(
-            ConnectionHolder holder,
-            @Nullable JdbcTransactionObjectSupport managed,
-            @Nullable HibernateTransaction hibernate) {
-        this.managed = managed;
+    private TransactionConnection(ConnectionHolder holder, @Nullable HibernateTransaction hibernate) {
         this.hibernate = hibernate;
         this.holder = holder;
     }
@@ -66,7 +57,7 @@ public final class TransactionConnection {
     static @Nullable TransactionConnection of(
             DefaultTransactionStatus status, @Nullable HibernateTransaction hibernate) {
         return status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc && jdbc.hasConnectionHolder()
-                ? new TransactionConnection(jdbc.getConnectionHolder(), jdbc, hibernate)
+                ? new TransactionConnection(jdbc.getConnectionHolder(), hibernate)
                 : null;
     }
 
@@ -81,7 +72,7 @@ public final class TransactionConnection {
                 if (found != null) {
                     return null;
                 }
-                found = new TransactionConnection(bound, null, null);
+                found = new TransactionConnection(bound, null);
             }
         }
         return found;
@@ -100,23 +91,28 @@ public final class TransactionConnection {
     public @Nullable DataSource dataSource() {
         for (Map.Entry<Object, Object> resource :
                 TransactionSynchronizationManager.getResourceMap().entrySet()) {
-            if (resource.getValue() == boundHolder() && resource.getKey() instanceof DataSource dataSource) {
+            if (resource.getValue() == holder && resource.getKey() instanceof DataSource dataSource) {
                 return dataSource;
             }
         }
         return null;
     }
 
-    private ConnectionHolder boundHolder() {
-        return binding == null ? holder : binding.observed();
+    boolean isBound() {
+        return TransactionSynchronizationManager.getResourceMap().containsValue(holder);
     }
 
-    boolean isBound() {
-        return TransactionSynchronizationManager.getResourceMap().containsValue(boundHolder());
+    boolean isHeldBy(@Nullable Object resource) {
+        return resource == holder;
+    }
+
+    /** Whether other code is using the connection, and so may have a result open. */
+    boolean isInUse() {
+        return holder.isOpen() || (hibernate != null && hibernate.hasOpenResult());
     }
 
     public boolean isBoundTo(DataSource dataSource) {
-        return TransactionSynchronizationManager.getResource(dataSource) == boundHolder();
+        return TransactionSynchronizationManager.getResource(dataSource) == holder;
     }
 
     /**
@@ -152,10 +148,10 @@ public final class TransactionConnection {
         return behavior() == RollbackBehavior.POSTGRESQL && !ask(DriverTransactionStatus::mayHaveRunStatements);
     }
 
-    /** Returns a text that changes whenever the transaction writes. Empty if that is unknown, or JPA has pending changes. */
+    /** Returns a text that changes whenever the transaction writes. Empty if that is unknown, or a library may hold writes back. */
     public Optional<String> describeWrites() {
         try {
-            if (hibernate != null && hibernate.mayHaveChanges()) {
+            if (BufferedWrites.mayExist(hibernate)) {
                 return Optional.empty();
             }
             return Optional.of(
@@ -176,39 +172,6 @@ public final class TransactionConnection {
     }
 
     // ---- rollbacks by the database
-
-    /**
-     * Notices rollbacks without a marker, if possible. The transaction must have just begun.
-     *
-     * @param leaveMarker runs before each use of the connection that cannot be observed
-     */
-    public void tryObserve(Runnable leaveMarker) {
-        DataSource source = isUnused() || !behavior().isObservable() ? null : dataSource();
-        if (managed != null && source != null && binding == null) {
-            binding = ObservedBinding.tryBind(managed, source, new RollbackObserver.Listener() {
-                @Override
-                public void onRollback() {
-                    hasRolledBack = true;
-                }
-
-                @Override
-                public void beforeUnobservedUse() {
-                    leaveMarker.run();
-                }
-            });
-        }
-    }
-
-    public boolean isObserved() {
-        return binding != null;
-    }
-
-    void stopObserving() {
-        if (binding != null) {
-            binding.restore();
-            binding = null;
-        }
-    }
 
     public void requireNotAborted() {
         if (isAborted(false)) {
@@ -242,17 +205,12 @@ public final class TransactionConnection {
         return needsMarker() && behavior() != RollbackBehavior.UNKNOWN;
     }
 
-    /** Returns null if no marker could be left. */
+    /** Returns the check of the marker, or null if none could be left. */
     @Nullable
-    Marker leaveMarker() {
+    Supplier<TransactionState> leaveMarker() {
         try {
-            RollbackBehavior.MarkerChecks checks = behavior().leaveMarker(get());
-            if (checks == null) {
-                return null;
-            }
-            Function<List<Sql>, ConnectionCallback<TransactionState>> commit = checks.commitIfIntact();
-            return new Marker(
-                    false, () -> ask(checks.check()), commit == null ? null : last -> ask(commit.apply(last)));
+            ConnectionCallback<TransactionState> check = behavior().leaveMarker(get());
+            return check == null ? null : () -> ask(check);
         } catch (SQLException failure) {
             if (!SqlErrors.isConnectionFailure(failure) && WARNING.once()) {
                 log.warn(
@@ -266,15 +224,17 @@ public final class TransactionConnection {
     }
 
     boolean isAborted(boolean asksServer) {
-        return hasRolledBack || ask(connection -> behavior().isAborted(connection, asksServer));
+        return ask(connection -> behavior().isAborted(connection, asksServer));
     }
 
-    /** Sets no timeout, because the application's own commit has none either. */
-    void commitWith(LastStatements last) {
-        List<Sql> statements = last.statements().get();
-        if (!statements.isEmpty()) {
-            ask(last.joinWithCommit().apply(statements)::executeOn);
-        }
+    /** Sets no timeout, so that only those of the application apply, as they do to its own commit. */
+    void commitWith(Consumer<Statements> last) {
+        Database.callWithoutTimeout(get(), jdbc -> {
+            Statements statements = new Statements(jdbc);
+            last.accept(statements);
+            statements.execute(new Sql("commit"));
+            return statements.flush();
+        });
     }
 
     private <T> T ask(ConnectionCallback<T> question) {
@@ -285,22 +245,6 @@ public final class TransactionConnection {
             DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, failure);
             throw translated == null ? new UncategorizedSQLException(task, null, failure) : translated;
         }
-    }
-
-    /** Asks the driver's own connection, because JPA may return the pool's handle as soon as the commit has failed. */
-    @Nullable
-    BooleanSupplier closedCheck() {
-        if (behavior() == RollbackBehavior.UNKNOWN) {
-            return null;
-        }
-        Connection physical = physical();
-        return () -> {
-            try {
-                return physical.isClosed();
-            } catch (SQLException broken) {
-                return true;
-            }
-        };
     }
 
     // ---- transactions without a known connection
@@ -359,67 +303,5 @@ public final class TransactionConnection {
                 > TransactionSynchronizationManager.getSynchronizations().stream()
                         .filter(ResourceHolderSynchronization.class::isInstance)
                         .count();
-    }
-
-    /** Gives Spring's JDBC support a proxy in place of the connection of a JDBC transaction. */
-    private record ObservedBinding(
-            JdbcTransactionObjectSupport transaction,
-            DataSource dataSource,
-            ConnectionHolder original,
-            ConnectionHolder observed) {
-
-        /** Returns null if other code has the connection already, as JPA does, or may cast it to a type of its driver. */
-        static @Nullable ObservedBinding tryBind(
-                JdbcTransactionObjectSupport transaction, DataSource dataSource, RollbackObserver.Listener listener) {
-            ConnectionHolder original = transaction.getConnectionHolder();
-            if (transaction.getClass().getNestHost() != DataSourceTransactionManager.class
-                    || original.isOpen()
-                    || original.isRollbackOnly()
-                    || !original.getConnection().getClass().getName().startsWith("com.zaxxer.hikari.")) {
-                return null;
-            }
-            RollbackObserver observer = new RollbackObserver(original.getConnection(), listener);
-            ConnectionHolder observed = new ConnectionHolder(original.getConnection(), true) {
-                /** Whether {@code DataSourceUtils} is about to hand out the connection, rather than to release it. */
-                private boolean isRequested;
-
-                @Override
-                public void requested() {
-                    super.requested();
-                    isRequested = true;
-                }
-
-                @Override
-                public Connection getConnection() {
-                    try {
-                        return isRequested ? observer.forCaller() : observer.proxy();
-                    } catch (SQLException failure) {
-                        throw new CannotGetJdbcConnectionException("Could not set a savepoint", failure);
-                    } finally {
-                        isRequested = false;
-                    }
-                }
-            };
-            observed.setSynchronizedWithTransaction(true);
-            Optional.ofNullable(original.getDeadline())
-                    .ifPresent(deadline -> observed.setTimeoutInMillis(
-                            deadline.toInstant().toEpochMilli() - System.currentTimeMillis()));
-            ObservedBinding binding = new ObservedBinding(transaction, dataSource, original, observed);
-            binding.replace(original, observed);
-            return binding;
-        }
-
-        /** Lets the manager clean up the holder that it has created. */
-        void restore() {
-            replace(observed, original);
-        }
-
-        private void replace(ConnectionHolder bound, ConnectionHolder next) {
-            if (TransactionSynchronizationManager.getResource(dataSource) == bound) {
-                TransactionSynchronizationManager.unbindResource(dataSource);
-                TransactionSynchronizationManager.bindResource(dataSource, next);
-                transaction.setConnectionHolder(next);
-            }
-        }
     }
 }

@@ -28,14 +28,14 @@ public final class TransactionOutcome {
     }
 
     private final ThreadTransaction transaction;
-    private final boolean wasOpen;
+
     private volatile @Nullable Consumer<Status> completionListener;
     private volatile boolean isRolledBackToSavepoint;
     private volatile boolean isCommitted;
 
     private TransactionOutcome(ThreadTransaction transaction, @Nullable Consumer<Status> listener) {
         this.transaction = transaction;
-        this.wasOpen = transaction.isOpen();
+
         this.completionListener = listener;
     }
 
@@ -92,7 +92,7 @@ public final class TransactionOutcome {
         if (isCommitted && reportedStatus == TransactionSynchronization.STATUS_UNKNOWN) {
             return Status.COMMITTED;
         }
-        return switch (wasOpen ? transaction.correct(reportedStatus) : reportedStatus) {
+        return switch (reportedStatus) {
             case TransactionSynchronization.STATUS_COMMITTED -> Status.COMMITTED;
             case TransactionSynchronization.STATUS_ROLLED_BACK -> Status.ROLLED_BACK;
             default -> Status.UNKNOWN;
@@ -142,6 +142,8 @@ public final class TransactionOutcome {
             LAST
         }
 
+        private final ThreadTransaction transaction;
+        private final boolean wasOpen;
         private final Order order;
 
         /** With JTA, another thread may complete the transaction. */
@@ -153,13 +155,15 @@ public final class TransactionOutcome {
         /** How many outcomes were intact at each savepoint. A savepoint that is missing precedes all of them. */
         private final Map<Object, Integer> intactAtSavepoint = new HashMap<>(0);
 
-        private OutcomeGroup(Order order) {
+        private OutcomeGroup(ThreadTransaction transaction, Order order) {
+            this.transaction = transaction;
+            this.wasOpen = transaction.isOpen();
             this.order = order;
         }
 
         static OutcomeGroup of(ThreadTransaction transaction, Order order) {
             Function<ThreadTransaction, OutcomeGroup> register = owner -> {
-                OutcomeGroup created = new OutcomeGroup(order);
+                OutcomeGroup created = new OutcomeGroup(owner, order);
                 owner.register(created);
                 return created;
             };
@@ -201,6 +205,14 @@ public final class TransactionOutcome {
 
         @Override
         public void afterCompletion(int status) {
+            if (wasOpen) {
+                transaction.withRealStatus(status, this::complete);
+            } else {
+                complete(status);
+            }
+        }
+
+        private void complete(int status) {
             for (TransactionOutcome outcome : outcomes) {
                 try {
                     outcome.onCompletion(status);

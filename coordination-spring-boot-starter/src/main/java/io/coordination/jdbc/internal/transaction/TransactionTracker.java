@@ -44,6 +44,7 @@ public final class TransactionTracker implements TransactionExecutionListener, T
 
     /** Returns the manager's tracker, after making it the last listener. Creates it if the manager has none. */
     public static TransactionTracker attachTo(ConfigurableTransactionManager manager) {
+        CommitErrors.observe(manager);
         // Copy the list, because transactions may be running
         List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
         TransactionTracker tracker = listeners.stream()
@@ -79,6 +80,11 @@ public final class TransactionTracker implements TransactionExecutionListener, T
         return transaction.flushesInCommit()
                 ? type.equals(JPA_MANAGER)
                 : JDBC_MANAGERS.contains(type) && isLastListener();
+    }
+
+    @Override
+    public boolean isOnlyListener() {
+        return manager != null && manager.getTransactionExecutionListeners().size() == 1;
     }
 
     private boolean isLastListener() {
@@ -167,6 +173,7 @@ public final class TransactionTracker implements TransactionExecutionListener, T
     private void onEnd(TransactionExecution execution, @Nullable Throwable failure) {
         ThreadTransaction transaction = find(execution);
         if (transaction != null) {
+            transaction.commit.onEnd(failure);
             transaction.forget();
             RuntimeException reason = transaction.takeFailure();
             if (reason != null) {

@@ -84,6 +84,7 @@ public final class AnnotationValidator {
         }
         listeners.register();
         InactiveAnnotations.warnIfShedLockIsNotEnabled(beans);
+        ForeignTransactions.warn(beans);
         configuredLocks.names().keySet().stream()
                 .filter(name -> lockNames.stream()
                         .map(configuredLocks.variables()::entryFor)
@@ -176,6 +177,9 @@ public final class AnnotationValidator {
                         : annotated.operation().durable();
                 if (durable != null) {
                     durable.bindToBean(beanName, methodProblems);
+                }
+                if (annotated.operation() != null && methodProblems.isEmpty()) {
+                    new RollbackWarnings(beans, bean, location).check(annotated.operation());
                 }
                 if (annotated.declaration() != null) {
                     operationGraph.add(location, annotated.declaration());

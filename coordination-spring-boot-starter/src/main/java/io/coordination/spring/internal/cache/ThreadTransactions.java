@@ -163,12 +163,14 @@ final class ThreadTransactions implements CacheTransactions, TransactionTracker.
 
         @Override
         public void afterCompletion(int status) {
-            end(
-                    switch (transaction.correct(status)) {
-                        case STATUS_COMMITTED -> Outcome.COMMITTED;
-                        case STATUS_ROLLED_BACK -> Outcome.ROLLED_BACK;
-                        default -> Outcome.UNKNOWN;
-                    });
+            transaction.withRealStatus(
+                    status,
+                    real -> end(
+                            switch (real) {
+                                case STATUS_COMMITTED -> Outcome.COMMITTED;
+                                case STATUS_ROLLED_BACK -> Outcome.ROLLED_BACK;
+                                default -> Outcome.UNKNOWN;
+                            }));
         }
 
         private void end(Outcome outcome) {

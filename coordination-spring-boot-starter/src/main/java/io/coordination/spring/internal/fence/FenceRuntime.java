@@ -138,6 +138,11 @@ public final class FenceRuntime
         });
     }
 
+    @Override
+    public void beforeAsyncWork(List<FenceableLease> leases) {
+        raise(fenced(leases));
+    }
+
     private void raise(List<FenceableLease> fenced) {
         try {
             if (!fenced.isEmpty()) {

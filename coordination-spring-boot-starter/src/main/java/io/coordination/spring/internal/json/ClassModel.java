@@ -1,14 +1,11 @@
 package io.coordination.spring.internal.json;
 
-import com.fasterxml.jackson.annotation.JsonAnyGetter;
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import io.coordination.annotation.Droppable;
 import java.io.Serializable;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -35,10 +32,6 @@ final class ClassModel {
 
     private static final List<String> PLATFORM_PACKAGES = List.of("java.", "javax.", "jdk.", "sun.", "kotlin.");
 
-    /** Jackson restores the fields with these annotations, although they are no property. */
-    private static final Set<String> RESTORED =
-            Set.of("JsonBackReference", "JacksonInject", "JsonAnyGetter", "JsonUnwrapped");
-
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
@@ -54,6 +47,7 @@ final class ClassModel {
     };
 
     private final Mapper mapper;
+    private final Map<Class<?>, JacksonView> views = new ConcurrentHashMap<>();
     private final Map<Class<?>, Optional<Map<String, String>>> writtenProperties = new ConcurrentHashMap<>();
     private final Map<Class<?>, Map<Field, String>> propertiesByField = new ConcurrentHashMap<>();
     private final Map<Class<?>, List<Field>> unwrittenFields = new ConcurrentHashMap<>();
@@ -149,11 +143,21 @@ final class ClassModel {
         }
     }
 
-    private static Stream<Class<?>> subtypesOf(Class<?> type) {
-        JsonSubTypes declared = type.getAnnotation(JsonSubTypes.class);
+    private Stream<Class<?>> subtypesOf(Class<?> type) {
         return Stream.concat(
-                declared == null ? Stream.empty() : Stream.of(declared.value()).map(JsonSubTypes.Type::value),
+                viewOf(type).subtypes().stream(),
                 type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.empty());
+    }
+
+    private JacksonView viewOf(Class<?> type) {
+        return views.computeIfAbsent(type, key -> {
+            try {
+                return mapper.inspect(type);
+            } catch (RuntimeException notWritable) {
+                // Writing a value fails too, with a better message
+                return JacksonView.EMPTY;
+            }
+        });
     }
 
     /** Whether the type leaves the class of some value to Jackson, as {@code Map<String, Object>} does. */
@@ -179,10 +183,11 @@ final class ClassModel {
     private List<Field> findUnwrittenFields(Class<?> type) {
         Collection<String> members = propertiesOf(type).values();
         boolean isEachMemberKnown = members.stream().allMatch(member -> isBackedByField(member, type))
-                && Stream.of(type.getMethods()).noneMatch(method -> method.isAnnotationPresent(JsonAnyGetter.class));
+                && membersWith(MemberRole.ANY_GETTER, type).noneMatch(Method.class::isInstance);
         return fieldsOf(type).stream()
                 .filter(field -> !propertiesByField(type).containsKey(field))
-                .filter(field -> isHidden(field) || (isEachMemberKnown && !hasAnnotation(field, type, RESTORED)))
+                .filter(field -> membersWith(MemberRole.HIDDEN, type).anyMatch(field::equals)
+                        || (isEachMemberKnown && !hasRole(field, type, MemberRole.RESTORED)))
                 .toList();
     }
 
@@ -191,28 +196,19 @@ final class ClassModel {
         return !isBean(type)
                 ? List.of()
                 : fieldsOf(type).stream()
-                        .filter(field -> hasAccess(field, JsonProperty.Access.READ_ONLY))
+                        .filter(field -> membersWith(MemberRole.READ_ONLY, type).anyMatch(field::equals))
                         .toList();
     }
 
-    private static boolean isHidden(Field field) {
-        JsonIgnore ignore = field.getAnnotation(JsonIgnore.class);
-        return (ignore != null && ignore.value()) || hasAccess(field, JsonProperty.Access.WRITE_ONLY);
+    /** Whether the field or its getter has the role. */
+    boolean hasRole(Field field, Class<?> type, MemberRole role) {
+        return membersWith(role, type).anyMatch(member -> isAccessor(member.getName(), field));
     }
 
-    private static boolean hasAccess(Field field, JsonProperty.Access access) {
-        JsonProperty property = field.getAnnotation(JsonProperty.class);
-        return property != null && property.access() == access;
-    }
-
-    /** @param names the simple names of annotations, which Jackson 2 and 3 have in different packages */
-    static boolean hasAnnotation(Field field, Class<?> type, Set<String> names) {
-        return Stream.<AnnotatedElement>concat(
-                        Stream.of(field),
-                        Stream.of(type.getMethods()).filter(method -> isAccessor(method.getName(), field)))
-                .flatMap(member -> Stream.of(member.getAnnotations()))
-                .anyMatch(
-                        annotation -> names.contains(annotation.annotationType().getSimpleName()));
+    private Stream<Member> membersWith(MemberRole role, Class<?> type) {
+        return viewOf(type).roles().entrySet().stream()
+                .filter(member -> member.getValue().contains(role))
+                .map(Map.Entry::getKey);
     }
 
     private static boolean isBackedByField(String member, Class<?> type) {

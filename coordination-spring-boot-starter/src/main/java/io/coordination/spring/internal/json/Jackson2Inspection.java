@@ -1,7 +1,9 @@
 package io.coordination.spring.internal.json;
 
+import com.fasterxml.jackson.annotation.JsonIdentityReference;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
@@ -11,22 +13,32 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import java.io.IOException;
+import java.lang.reflect.Member;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The counterpart of {@link Jackson3Inspection}. */
@@ -140,5 +152,45 @@ final class Jackson2Inspection {
             }
         });
         return members.isEmpty() && !isBean.get() ? null : members;
+    }
+
+    static JacksonView inspect(ObjectMapper mapper, Class<?> type) {
+        SerializationConfig config = mapper.getSerializationConfig();
+        AnnotationIntrospector annotations = config.getAnnotationIntrospector();
+        AnnotatedClass annotated = config.introspectClassAnnotations(type).getClassInfo();
+        List<AnnotatedMember> members = new ArrayList<>();
+        annotated.fields().forEach(members::add);
+        annotated.memberMethods().forEach(members::add);
+        Map<Member, Set<MemberRole>> roles = new HashMap<>();
+        for (AnnotatedMember member : members) {
+            JsonProperty.Access access = annotations.findPropertyAccess(member);
+            AnnotationIntrospector.ReferenceProperty reference = annotations.findReferenceType(member);
+            Set<MemberRole> found = EnumSet.noneOf(MemberRole.class);
+            if (annotations.hasIgnoreMarker(member) || access == JsonProperty.Access.WRITE_ONLY) {
+                found.add(MemberRole.HIDDEN);
+            }
+            if (access == JsonProperty.Access.READ_ONLY) {
+                found.add(MemberRole.READ_ONLY);
+            }
+            if (Boolean.TRUE.equals(annotations.hasAnyGetter(member))) {
+                found.add(MemberRole.ANY_GETTER);
+            }
+            if (found.contains(MemberRole.ANY_GETTER)
+                    || (reference != null && reference.isBackReference())
+                    || annotations.findInjectableValue(member) != null
+                    || annotations.findUnwrappingNameTransformer(member) != null) {
+                found.add(MemberRole.RESTORED);
+            }
+            if (member.hasAnnotation(JsonSerialize.class) || member.hasAnnotation(JsonIdentityReference.class)) {
+                found.add(MemberRole.OWN_FORMAT);
+            }
+            roles.put(member.getMember(), found);
+        }
+        return new JacksonView(
+                roles,
+                Stream.ofNullable(annotations.findSubtypes(annotated))
+                        .flatMap(List::stream)
+                        .<Class<?>>map(NamedType::getType)
+                        .toList());
     }
 }

@@ -57,15 +57,19 @@ public final class Jackson2Mapper implements Mapper {
     /** The application's setting, which the fingerprints of earlier releases depend on. */
     private final boolean writesContextTimeZone;
 
-    private Jackson2Mapper(ObjectMapper mapper, boolean writesContextTimeZone) {
+    /** The application's mapper. */
+    private final ObjectMapper original;
+
+    private Jackson2Mapper(ObjectMapper mapper, ObjectMapper original) {
+        this.original = original;
         this.mapper = mapper;
-        this.writesContextTimeZone = writesContextTimeZone;
+        this.writesContextTimeZone = original.isEnabled(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE);
     }
 
     private Mapper derive(Consumer<ObjectMapper> change) {
         ObjectMapper copy = new CopiedObjectMapper(mapper);
         change.accept(copy);
-        return new Jackson2Mapper(copy, writesContextTimeZone);
+        return new Jackson2Mapper(copy, original);
     }
 
     public static Mapper of(BeanFactory beans) {
@@ -79,8 +83,8 @@ public final class Jackson2Mapper implements Mapper {
     }
 
     public static Mapper internal() {
-        return new Jackson2Mapper(
-                applyCodecSettings(new ObjectMapper()).registerModule(Jackson2Modules.javaTimeTypes()), false);
+        ObjectMapper mapper = applyCodecSettings(new ObjectMapper()).registerModule(Jackson2Modules.javaTimeTypes());
+        return new Jackson2Mapper(mapper, mapper);
     }
 
     /** @param original the mapper whose modules and settings are copied; it is not modified */
@@ -89,7 +93,7 @@ public final class Jackson2Mapper implements Mapper {
                 applyCodecSettings(new CopiedObjectMapper(original)
                         .registerModules(Jackson2Modules.findStandardModules())
                         .registerModules(Jackson2Modules.months(), Jackson2Modules.locales())),
-                original.isEnabled(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE));
+                original);
     }
 
     private static ObjectMapper applyCodecSettings(ObjectMapper mapper) {
@@ -209,6 +213,16 @@ public final class Jackson2Mapper implements Mapper {
     public @Nullable Map<String, String> writtenProperties(Class<?> type) {
         return unchecked(() -> Optional.ofNullable(Jackson2Inspection.writtenProperties(mapper, type)))
                 .orElse(null);
+    }
+
+    @Override
+    public JacksonView inspect(Class<?> type) {
+        return Jackson2Inspection.inspect(mapper, type);
+    }
+
+    @Override
+    public byte[] writeAsApplication(Object value) {
+        return unchecked(() -> original.writeValueAsBytes(value));
     }
 
     @Override

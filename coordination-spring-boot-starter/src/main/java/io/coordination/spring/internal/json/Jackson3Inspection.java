@@ -1,14 +1,21 @@
 package io.coordination.spring.internal.json;
 
+import com.fasterxml.jackson.annotation.JsonIdentityReference;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.lang.reflect.Member;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -17,15 +24,20 @@ import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotationIntrospectorPair;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
+import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.util.TokenBuffer;
 
 /** Makes Jackson 3 reveal what it writes, leaves out and ignores. */
@@ -138,5 +150,46 @@ final class Jackson3Inspection {
             }
         });
         return members.isEmpty() && !isBean.get() ? null : members;
+    }
+
+    static JacksonView inspect(JsonMapper mapper, Class<?> type) {
+        SerializationConfig config = mapper.serializationConfig();
+        AnnotationIntrospector annotations = config.getAnnotationIntrospector();
+        AnnotatedClass annotated =
+                config.classIntrospectorInstance().introspectClassAnnotations(mapper.constructType(type));
+        List<AnnotatedMember> members = new ArrayList<>();
+        annotated.fields().forEach(members::add);
+        annotated.memberMethods().forEach(members::add);
+        Map<Member, Set<MemberRole>> roles = new HashMap<>();
+        for (AnnotatedMember member : members) {
+            JsonProperty.Access access = annotations.findPropertyAccess(config, member);
+            AnnotationIntrospector.ReferenceProperty reference = annotations.findReferenceType(config, member);
+            Set<MemberRole> found = EnumSet.noneOf(MemberRole.class);
+            if (annotations.hasIgnoreMarker(config, member) || access == JsonProperty.Access.WRITE_ONLY) {
+                found.add(MemberRole.HIDDEN);
+            }
+            if (access == JsonProperty.Access.READ_ONLY) {
+                found.add(MemberRole.READ_ONLY);
+            }
+            if (Boolean.TRUE.equals(annotations.hasAnyGetter(config, member))) {
+                found.add(MemberRole.ANY_GETTER);
+            }
+            if (found.contains(MemberRole.ANY_GETTER)
+                    || (reference != null && reference.isBackReference())
+                    || annotations.findInjectableValue(config, member) != null
+                    || annotations.findUnwrappingNameTransformer(config, member) != null) {
+                found.add(MemberRole.RESTORED);
+            }
+            if (member.hasAnnotation(JsonSerialize.class) || member.hasAnnotation(JsonIdentityReference.class)) {
+                found.add(MemberRole.OWN_FORMAT);
+            }
+            roles.put(member.getMember(), found);
+        }
+        return new JacksonView(
+                roles,
+                Stream.ofNullable(annotations.findSubtypes(config, annotated))
+                        .flatMap(List::stream)
+                        .<Class<?>>map(NamedType::getType)
+                        .toList());
     }
 }

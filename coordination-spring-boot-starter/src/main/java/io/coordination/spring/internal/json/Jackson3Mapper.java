@@ -50,19 +50,19 @@ public final class Jackson3Mapper implements Mapper {
     private final JsonMapper mapper;
     private final SingletonSupplier<JsonMapper> settingFinalFields;
 
-    /** The application's setting, which the fingerprints of earlier releases depend on. */
-    private final boolean writesContextTimeZone;
+    /** The application's mapper. */
+    private final JsonMapper original;
 
-    private Jackson3Mapper(JsonMapper.Builder builder, boolean writesContextTimeZone) {
+    private Jackson3Mapper(JsonMapper.Builder builder, JsonMapper original) {
         this.mapper = builder.build();
         this.settingFinalFields = SingletonSupplier.of(() -> mapper.rebuild()
                 .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
                 .build());
-        this.writesContextTimeZone = writesContextTimeZone;
+        this.original = original;
     }
 
     private Mapper derive(JsonMapper.Builder builder) {
-        return new Jackson3Mapper(builder, writesContextTimeZone);
+        return new Jackson3Mapper(builder, original);
     }
 
     public static Mapper of(BeanFactory beans) {
@@ -101,7 +101,7 @@ public final class Jackson3Mapper implements Mapper {
                         .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                         .disable(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
                         .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID),
-                original.serializationConfig().isEnabled(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE));
+                original);
     }
 
     @Override
@@ -115,6 +115,9 @@ public final class Jackson3Mapper implements Mapper {
 
     @Override
     public Mapper forFingerprints() {
+        // The fingerprints of earlier releases depend on this setting of the application
+        boolean writesContextTimeZone =
+                original.serializationConfig().isEnabled(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE);
         return derive(mapper.rebuild()
                 .configure(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE, writesContextTimeZone)
                 .propertyNamingStrategy(new LowerCaseStrategy()));
@@ -197,6 +200,16 @@ public final class Jackson3Mapper implements Mapper {
     @Override
     public @Nullable Map<String, String> writtenProperties(Class<?> type) {
         return Jackson3Inspection.writtenProperties(mapper, type);
+    }
+
+    @Override
+    public JacksonView inspect(Class<?> type) {
+        return Jackson3Inspection.inspect(mapper, type);
+    }
+
+    @Override
+    public byte[] writeAsApplication(Object value) {
+        return original.writeValueAsBytes(value);
     }
 
     @Override

@@ -32,6 +32,10 @@ public final class JsonValues {
 
     private static final int MAX_OMITTED_NAMES = 64;
 
+    /** Such a field may hold a password, so the advice is never to write it. */
+    private static final String HIDDEN_FIELD_ADVICE = "The application hides that field from JSON. Annotate it with"
+            + " @Droppable if readers can do without it, or else pass an id with which they can look it up.";
+
     private final Mapper mapper;
     private final Supplier<Mapper> allFieldsMapper;
     private final ClassModel model;
@@ -89,12 +93,14 @@ public final class JsonValues {
 
     private Stream<String> describeFields(Type type, Function<Class<?>, List<Field>> finder, String direction) {
         return model.classesIn(type).stream()
-                .flatMap(found -> finder.apply(found).stream())
-                .distinct()
-                .map(field -> "The field " + field.getName() + " of "
-                        + field.getDeclaringClass().getName() + " is not " + direction
-                        + " JSON, so its value is lost. Let Jackson write and read it,"
-                        + " or annotate it with @Droppable.");
+                .flatMap(found -> finder.apply(found).stream()
+                        .map(field -> "The field " + field.getName() + " of "
+                                + field.getDeclaringClass().getName() + " is not " + direction
+                                + " JSON, so its value is lost. "
+                                + (model.hasRole(field, found, MemberRole.HIDDEN)
+                                        ? HIDDEN_FIELD_ADVICE
+                                        : "Let Jackson write and read it, or annotate it with @Droppable.")))
+                .distinct();
     }
 
     // ---- writing
@@ -125,17 +131,18 @@ public final class JsonValues {
 
     /** Returns a field with a value that is left out of the JSON and the remedy, or null if there is none. */
     public @Nullable String findUnwrittenValue(Object value) {
+        ObjectComparison comparison = new ObjectComparison(mapper, model, name -> true, name -> false, part -> true);
         return describeLoss(
-                value.getClass().getSimpleName(),
-                new ObjectComparison(mapper, model, name -> true, name -> false, part -> true)
-                        .findLoss(value, ObjectComparison.NO_COPY, ""));
+                value.getClass().getSimpleName(), comparison.findLoss(value, ObjectComparison.NO_COPY, ""), comparison);
     }
 
-    private static @Nullable String describeLoss(String name, @Nullable String path) {
+    private static @Nullable String describeLoss(String name, @Nullable String path, ObjectComparison comparison) {
+        String advice = comparison.isLossHidden
+                ? HIDDEN_FIELD_ADVICE
+                : "Give it a declared type that Jackson writes and reads completely, or annotate its field with @Droppable.";
         return path == null
                 ? null
-                : "The value of " + name + path + " does not come back unchanged from JSON. Give it a"
-                        + " declared type that Jackson writes and reads completely, or annotate its field with @Droppable.";
+                : "The value of " + name + path + " does not come back unchanged from JSON. " + advice;
     }
 
     /** A reader could not tell a property that was left out from one that the writer does not have. */
@@ -200,7 +207,8 @@ public final class JsonValues {
                     loss != null || comparison.hasUntypedScalars ? scalarClasses.describe(json, value, copy) : "";
             if (!letters.isEmpty()) {
                 copy = readWithClasses(json, type, letters, new HashSet<>());
-                loss = compareWith(copy).findLoss(value, copy, "");
+                comparison = compareWith(copy);
+                loss = comparison.findLoss(value, copy, "");
             }
             String notes = new Notes(loss == null, letters, omitted).toText();
             if (notes.length() > maxNotesLength && !letters.isEmpty()) {
@@ -217,7 +225,8 @@ public final class JsonValues {
                     && read("", json, type, notes).change() != null) {
                 notes = new Notes(false, letters, omitted).toText();
             }
-            return new Verification(notes.length() > maxNotesLength ? "" : notes, describeLoss(name, loss), true);
+            return new Verification(
+                    notes.length() > maxNotesLength ? "" : notes, describeLoss(name, loss, comparison), true);
         }
 
         private ObjectComparison compareWith(@Nullable Object copy) {

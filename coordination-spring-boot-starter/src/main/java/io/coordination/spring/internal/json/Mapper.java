@@ -56,6 +56,11 @@ public interface Mapper {
     @Nullable
     Map<String, String> writtenProperties(Class<?> type);
 
+    JacksonView inspect(Class<?> type);
+
+    /** Writes a value with the application's settings alone, as in the body of a response. */
+    byte[] writeAsApplication(Object value);
+
     /**
      * Reads JSON as maps, lists, strings, booleans and exact numbers, regardless of the application's configuration.
      */

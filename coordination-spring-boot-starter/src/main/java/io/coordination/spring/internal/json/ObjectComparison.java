@@ -36,7 +36,6 @@ final class ObjectComparison {
     private static final boolean HAS_HIBERNATE =
             ClassUtils.isPresent("org.hibernate.Session", ObjectComparison.class.getClassLoader());
     private static final List<Object> UNSET = List.of(0, 0L, false);
-    private static final Set<String> OWN_FORMAT = Set.of("JsonSerialize", "JsonIdentityReference");
 
     /** The property of a field that a getter of another name may write. */
     private static final String UNNAMED = "\0";
@@ -50,6 +49,9 @@ final class ObjectComparison {
 
     /** Whether a scalar may have lost its class; see {@link ScalarClasses}. */
     boolean hasUntypedScalars;
+
+    /** Whether the lost field is one that the application keeps out of JSON. */
+    boolean isLossHidden;
 
     /**
      * @param hasSameJson whether the copy writes a property as the value did; the empty name stands for all of it
@@ -161,9 +163,7 @@ final class ObjectComparison {
             String name = model.propertiesByField(type).get(field);
             String property = isUnwritten
                     ? null
-                    : name != null
-                            ? name
-                            : ClassModel.hasAnnotation(field, type, Set.of("JsonAnyGetter")) ? outer : UNNAMED;
+                    : name != null ? name : model.hasRole(field, type, MemberRole.ANY_GETTER) ? outer : UNNAMED;
             Object other = field.getDeclaringClass().isInstance(copy)
                     ? ReflectionUtils.getField(field, copy)
                     : copy == NO_COPY && !isUnwritten
@@ -173,7 +173,8 @@ final class ObjectComparison {
                                     : null;
             String loss = findLoss(value, other, property);
             if (loss != null
-                    && !(name != null && isIntact(property) && ClassModel.hasAnnotation(field, type, OWN_FORMAT))) {
+                    && !(name != null && isIntact(property) && model.hasRole(field, type, MemberRole.OWN_FORMAT))) {
+                isLossHidden |= loss.isEmpty() && model.hasRole(field, type, MemberRole.HIDDEN);
                 return "." + field.getName() + loss;
             }
         }

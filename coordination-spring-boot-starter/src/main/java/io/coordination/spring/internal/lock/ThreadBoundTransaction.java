@@ -25,7 +25,8 @@ public final class ThreadBoundTransaction implements RunningTransaction {
         LeaseFrame frame = enter(lease);
         TransactionLeases all = transaction.attribute(TransactionLeases.class, unused -> new TransactionLeases());
         all.leases.add(lease);
-        TransactionSynchronizationManager.registerSynchronization(new ReleaseSynchronization(lease, frame, all));
+        TransactionSynchronizationManager.registerSynchronization(
+                new ReleaseSynchronization(transaction, lease, frame, all));
         log.debug(
                 "The lock {} was acquired inside the transaction {} and is held until that transaction completes",
                 lease.resource(),
@@ -42,7 +43,8 @@ public final class ThreadBoundTransaction implements RunningTransaction {
         }
     }
 
-    private record ReleaseSynchronization(Lease lease, LeaseFrame frame, TransactionLeases transactionLeases)
+    private record ReleaseSynchronization(
+            ThreadTransaction transaction, Lease lease, LeaseFrame frame, TransactionLeases transactionLeases)
             implements TransactionSynchronization {
 
         @Override
@@ -52,6 +54,11 @@ public final class ThreadBoundTransaction implements RunningTransaction {
 
         @Override
         public void afterCompletion(int status) {
+            // Not before the callbacks of operations, whose rollbacks may need the lock
+            transaction.withRealStatus(status, this::release);
+        }
+
+        private void release(int status) {
             try {
                 frame.close();
             } catch (LeaseLostException lost) {

@@ -51,7 +51,7 @@ public record FluxOperation(OperationMethod method) implements MethodCall {
         private CompletionStage<@Nullable Object> startAttempt(OperationContext context, MonoSink<Object> sink) {
             context.onCancel(() -> {
                 if (hasSource.compareAndSet(false, true)) {
-                    completion.completeExceptionally(SubscriptionOperation.cancellationCause(context));
+                    operation.abandon(context, completion);
                 }
             });
             sink.success(context);
@@ -68,7 +68,7 @@ public record FluxOperation(OperationMethod method) implements MethodCall {
                     .doOnError(completion::completeExceptionally)
                     .doFinally(signal -> {
                         if (signal == SignalType.CANCEL) {
-                            completion.completeExceptionally(SubscriptionOperation.cancellationCause(context));
+                            operation.abandon(context, completion);
                         }
                     })
                     // Complete instead of failing, because takeUntilOther cancels the work only on completion

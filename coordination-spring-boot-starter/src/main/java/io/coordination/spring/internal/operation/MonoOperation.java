@@ -44,7 +44,7 @@ public record MonoOperation(OperationMethod method) implements MethodCall {
                         Context.of(subscriberContext));
         context.onCancel(() -> {
             subscription.dispose();
-            completion.completeExceptionally(SubscriptionOperation.cancellationCause(context));
+            operation.abandon(context, completion);
         });
         return completion;
     }

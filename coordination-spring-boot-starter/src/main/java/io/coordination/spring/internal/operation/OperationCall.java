@@ -39,6 +39,7 @@ final class OperationCall {
         }
         started = true;
         // An invocation can proceed only once, and operations are retried
+        invocation.setUserAttribute(OwnTransaction.CONTEXT, context);
         return MethodCall.PROCEED.call(invocation.invocableClone());
     }
 

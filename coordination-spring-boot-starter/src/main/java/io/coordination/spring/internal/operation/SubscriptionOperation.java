@@ -9,6 +9,8 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationHandle;
+import io.coordination.operation.internal.CommittingCall;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.internal.annotation.Publishers;
 import io.coordination.spring.internal.lock.LeaseContext;
 import io.coordination.spring.internal.lock.LockedMethod;
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import org.slf4j.Logger;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 import reactor.core.scheduler.Schedulers;
@@ -31,6 +34,8 @@ import reactor.util.context.ContextView;
 
 /** Submits the operation for one subscription without blocking, nested in the enclosing operation if there is one. */
 public final class SubscriptionOperation {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     /** The result for the subscriber; null if the call is skipped. */
     public final CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
@@ -42,6 +47,7 @@ public final class SubscriptionOperation {
     private final CompletableFuture<OperationHandle<@Nullable Object>> submitted = new CompletableFuture<>();
 
     private volatile boolean cancelled;
+    private volatile Runnable refuseCommit = () -> {};
 
     /**
      * Creates the operation for one subscription.
@@ -156,16 +162,24 @@ public final class SubscriptionOperation {
         }
         transaction.retain(lease);
         Context locked = LeaseContext.withLease(operationContext, lease);
-        operation.onCancel(() -> LeaseContext.markCancelled(locked));
+        refuseCommit = () -> LeaseContext.markCancelled(locked);
+        operation.onCancel(refuseCommit);
         return locked;
     }
 
-    /** Returns the exception with which canceled work terminates. */
-    public static Throwable cancellationCause(OperationContext operation) {
-        Throwable cancellationCause = operation.cancellation();
-        return cancellationCause == null
-                ? new CancellationException("The subscription was cancelled.")
-                : cancellationCause;
+    /** Ends a body whose work was cancelled. That may not stop a commit, whose outcome is then unknown. */
+    public void abandon(OperationContext operation, CompletableFuture<?> body) {
+        if (operation instanceof CommittingCall commit && commit.isCommitting()) {
+            // Such an operation cannot be cancelled, but its transaction must not go on without the lock
+            refuseCommit.run();
+            commit.markCommitInDoubt();
+            log.warn(
+                    "The caller of the operation {} has cancelled it during its commit, which may have happened. The operation is not undone.",
+                    operation.id());
+        }
+        Throwable cause = operation.cancellation();
+        body.completeExceptionally(
+                cause == null ? new CancellationException("The subscription was cancelled.") : cause);
     }
 
     /** Returns the held leases that cover resources of this call. */

@@ -6,8 +6,10 @@ import io.coordination.jdbc.internal.connection.ConnectionGroup;
 import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.jdbc.internal.connection.PoolBypass;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.SetupException;
+import io.coordination.jdbc.internal.dialect.Catalog;
 import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
@@ -185,7 +187,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
                 feature,
                 switch (feature) {
                     case LOCK -> jdbc.lockTable();
-                    case FENCE -> jdbc.fenceTable();
+                    case FENCE, MARKER -> jdbc.fenceTable();
                     case INBOX -> jdbc.inboxTable();
                     case STATE -> jdbc.stateTable();
                     case MAILBOX -> jdbc.mailboxTable();
@@ -208,7 +210,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
      * created.
      */
     private Connections connectionsForSetup(DataSource dataSource) {
-        return isOnDemand ? BorrowedConnections.ofStore(dataSource) : BorrowedConnections.ofCaller(dataSource);
+        return isOnDemand ? PoolBypass.ofStore(dataSource) : BorrowedConnections.ofCaller(dataSource);
     }
 
     /** See {@link TableInitializer#requireCreated}. */
@@ -228,6 +230,9 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
             return false;
         }
         try {
+            if (feature == Feature.FENCE && mayNeedMarkers(dataSource)) {
+                initializer(dataSource).create(tables(Feature.MARKER));
+            }
             initializer(dataSource).create(tables(feature));
         } catch (InvalidConfigurationPropertyValueException unsupported) {
             boolean isRequired =
@@ -239,6 +244,10 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
             log.info(unsupported.getReason());
         }
         return true;
+    }
+
+    private boolean mayNeedMarkers(DataSource dataSource) {
+        return DatabaseProduct.ofUrl(urlOf(dataSource)).map(Catalog::of).orElse(Catalog.MYSQL) == Catalog.MYSQL;
     }
 
     /** Whether the tables are created only when their feature is used, although the feature is always available. */
@@ -254,8 +263,8 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
     public void requireTables(Feature feature, DataSource dataSource) {
         if (jdbc.requireTables() && !KnownDataSources.isRouted(dataSource)) {
             TableSet tables = tables(feature);
-            initializer(dataSource)
-                    .require(tables, () -> tables.require(tables.check(tables.in(dataSource, DATABASE_TIMEOUT)), ""));
+            Database database = new Database(PoolBypass.ofStore(dataSource), DATABASE_TIMEOUT, tables);
+            initializer(dataSource).require(tables, () -> tables.require(tables.check(database), ""));
         }
     }
 

@@ -18,10 +18,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The timers of one state definition, which are written in the transaction that changes the state. */
@@ -74,27 +72,16 @@ final class JdbcStateTimers implements StateTimers {
     }
 
     private boolean writeInOwnTransaction(Callable<Boolean> writes) {
-        DataSource dataSource = transaction.dataSource();
-        // The manager would take over the connection that a JPA transaction has left bound, instead of suspending it
-        Object jpaConnection =
-                TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder bound
-                                && !bound.isSynchronizedWithTransaction()
-                        ? TransactionSynchronizationManager.unbindResource(dataSource)
-                        : null;
         try {
-            return Boolean.TRUE.equals(ownTransaction.execute(status -> {
+            return transaction.runWithManager(() -> Boolean.TRUE.equals(ownTransaction.execute(status -> {
                 transaction.setTimeoutUntilCompletion(Timeouts.DEFAULT_TIMEOUT);
                 return writeInTransaction(writes);
-            }));
+            })));
         } catch (DataAccessException failure) {
             if (SqlErrors.isLockConflict(failure)) {
                 return false;
             }
             throw failure;
-        } finally {
-            if (jpaConnection != null) {
-                TransactionSynchronizationManager.bindResource(dataSource, jpaConnection);
-            }
         }
     }
 

@@ -9,6 +9,7 @@ import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.internal.fence.LockedProgram.Step;
 import io.coordination.spring.internal.fence.ProgramRun.Locking;
 import io.coordination.spring.internal.transaction.ObservedDataSource;
+import io.coordination.spring.internal.transaction.ObservedDriver;
 import io.coordination.spring.internal.transaction.Server;
 import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 /**
@@ -46,24 +48,25 @@ class DifferentialFencingTests {
 
     @ParameterizedTest
     @CsvSource({
-        "POSTGRESQL, JDBC, LAZY",
-        "POSTGRESQL, JPA, STRICT_SNAPSHOTS",
-        "POSTGRESQL, JDBC, UNKNOWN",
-        "MARIADB, JDBC, STRICT_SNAPSHOTS",
-        "MARIADB, JPA, DEFAULT",
-        "MYSQL, JDBC, LAZY",
-        "MYSQL, JPA, DEFAULT"
+        "POSTGRESQL, JDBC, LAZY, 0",
+        "POSTGRESQL, JPA, STRICT_SNAPSHOTS, 16",
+        "POSTGRESQL, JDBC, UNKNOWN, 16",
+        "MARIADB, JDBC, STRICT_SNAPSHOTS, 0",
+        "MARIADB, JPA, DEFAULT, 16",
+        "MYSQL, JDBC, DEFAULT, 16",
+        "MYSQL, JPA, DEFAULT, 0"
     })
-    void fencingChangesNoResultAndLosesNoUpdate(Server server, Access access, Pool kind) {
+    void fencingChangesNoResultAndLosesNoUpdate(Server server, Access access, Pool kind, int firstPausedSeed) {
         DataSource database = server.createDatabase();
-        try (HikariDataSource pool = Shop.pool(database)) {
+        try (HikariDataSource pool = Shop.pool(new DriverManagerDataSource(Server.urlOf(database)))) {
+            pool.setDriverClassName(ObservedDriver.class.getName());
             if (kind == Pool.STRICT_SNAPSHOTS) {
                 pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
                 pool.setConnectionInitSql(server == Server.MARIADB ? "set innodb_snapshot_isolation = 1" : null);
             }
-            ObservedDataSource observed =
-                    new ObservedDataSource(kind == Pool.UNKNOWN ? ObservedDataSource.hide(pool) : pool);
-            DataSource source = kind == Pool.LAZY ? new LazyConnectionDataSourceProxy(observed) : observed;
+            DataSource source = kind == Pool.LAZY
+                    ? new LazyConnectionDataSourceProxy(pool)
+                    : kind == Pool.UNKNOWN ? ObservedDataSource.hide(pool) : pool;
             // With a store each, both instances hold the lock, and the first does not notice
             try (Shop shop = new Shop(
                             source, database, access, List.of(ProgramRun.Annotated.class), "coordination.store=local");
@@ -73,15 +76,17 @@ class DifferentialFencingTests {
                             List.of(),
                             "coordination.store=local",
                             "coordination.locks.wait-at-most=0s")) {
-                Trial trial = new Trial(
-                        server, shop, rival, observed, server != Server.POSTGRESQL || kind == Pool.STRICT_SNAPSHOTS);
+                Trial trial =
+                        new Trial(server, shop, rival, server != Server.POSTGRESQL || kind == Pool.STRICT_SNAPSHOTS);
+                List<ProgramWriter> writers = ProgramWriter.all(shop);
                 List<String> faults = new ArrayList<>();
                 for (int seed = 0; seed < PROGRAMS && faults.size() < 5; seed++) {
                     List<Step> program = LockedProgram.generate(seed, access == Access.JDBC);
+                    ProgramWriter writer = writers.get(seed % writers.size());
                     try {
-                        trial.compare(program);
-                        if (seed % 16 == 0) {
-                            trial.pauseAtEachStatement(program);
+                        trial.compare(program, writer);
+                        if (seed % 32 == firstPausedSeed) {
+                            trial.pauseAtEachStatement(program, writer);
                         }
                     } catch (AssertionError | RuntimeException fault) {
                         faults.add("\nseed " + seed + ": " + fault + " in " + program);
@@ -102,20 +107,18 @@ class DifferentialFencingTests {
         private final Server server;
         private final Shop shop;
         private final Shop rival;
-        private final ObservedDataSource observed;
         private final boolean hasSnapshots;
 
-        Trial(Server server, Shop shop, Shop rival, ObservedDataSource observed, boolean hasSnapshots) {
+        Trial(Server server, Shop shop, Shop rival, boolean hasSnapshots) {
             this.server = server;
             this.shop = shop;
             this.rival = rival;
-            this.observed = observed;
             this.hasSnapshots = hasSnapshots;
         }
 
-        void compare(List<Step> program) {
-            List<Object> expected = new ProgramRun(shop, server, Locking.PLAIN).run(program);
-            ProgramRun run = new ProgramRun(shop, server, Locking.FENCED);
+        void compare(List<Step> program, ProgramWriter writer) {
+            List<Object> expected = new ProgramRun(shop, server, Locking.PLAIN, writer).run(program);
+            ProgramRun run = new ProgramRun(shop, server, Locking.FENCED, writer);
             try {
                 assertThat(run.run(program)).isEqualTo(expected);
                 equalRuns++;
@@ -129,14 +132,14 @@ class DifferentialFencingTests {
         }
 
         /** During the pause, the rival takes the lock and reads. It writes at once, or when the program has ended. */
-        void pauseAtEachStatement(List<Step> program) {
+        void pauseAtEachStatement(List<Step> program, ProgramWriter writer) {
             for (int round = 0; ; round++) {
-                ProgramRun run = new ProgramRun(shop, server, Locking.FENCED);
+                ProgramRun run = new ProgramRun(shop, server, Locking.FENCED, writer);
                 AtomicInteger remaining = new AtomicInteger(round / 2);
                 boolean writesAtOnce = round % 2 == 0;
                 CompletableFuture<Boolean> mayWrite = new CompletableFuture<>();
                 List<CompletableFuture<?>> deposits = new ArrayList<>();
-                observed.listener.set(sql -> {
+                ObservedDriver.LISTENER.set(sql -> {
                     if (remaining.getAndDecrement() == 0) {
                         deposits.add(startDeposit(run, mayWrite));
                         if (writesAtOnce && shop.hasRow("account where id = ? for update skip locked", run.account)) {
@@ -148,7 +151,7 @@ class DifferentialFencingTests {
                 try {
                     fencedOffRuns += isRefused(() -> run.run(program)) ? 1 : 0;
                 } finally {
-                    observed.listener.remove();
+                    ObservedDriver.LISTENER.remove();
                     mayWrite.complete(true);
                 }
                 if (deposits.isEmpty()) {

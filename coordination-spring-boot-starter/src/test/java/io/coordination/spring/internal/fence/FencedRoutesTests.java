@@ -10,6 +10,7 @@ import io.coordination.election.internal.LeaderCalls;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockSet;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.adapter.CoordinationLockProvider;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -122,6 +124,24 @@ class FencedRoutesTests {
                         lease -> CompletableFuture.completedFuture(isFenced(shop, Runnable::run)));
 
         assertThat(result.join()).isTrue();
+    }
+
+    @Test
+    void tokenIsRaisedBeforeAnAsynchronousBody() {
+        DistributedLockManager locks = shop.bean(DistributedLockManager.class);
+        Function<Lease, CompletableFuture<Boolean>> isRaised =
+                lease -> CompletableFuture.completedFuture(lease.byResource().values().stream()
+                        .allMatch(each -> shop.hasRow(
+                                "coordination_fence where lock_name = ? and token = ?",
+                                each.resource().name(),
+                                each.token().value())));
+
+        assertThat(locks.callAsync(Resource.named("one"), isRaised).join()).isTrue();
+        assertThat(locks.callAllAsync(
+                                LockSet.of(List.of(Resource.named("two"), Resource.named("three")), locks::optionsFor),
+                                isRaised)
+                        .join())
+                .isTrue();
     }
 
     @Test

@@ -71,6 +71,21 @@ class FencingSetupTests {
         }
     }
 
+    /** A pause that ends a lease can also time out a raise, after which the starter skips raises for a while. */
+    @Test
+    void lostLeaseIsStaleEvenIfRaisesFail() throws InterruptedException {
+        Resource resource = Resource.named("account");
+        try (Shop shop = Shop.start(Server.POSTGRESQL.createDatabase(), Access.JDBC, List.of());
+                Lease lease = shop.bean(DistributedLockManager.class).acquire(resource)) {
+            shop.inTransaction(() -> {});
+            shop.bean(DistributedLockManager.class).revoke(lease.resource());
+            shop.outside.execute("update coordination_fence set token = token + 1");
+            shop.outside.execute("alter table coordination_fence add constraint no_raise check (false) not valid");
+
+            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> shop.inTransaction(() -> {}));
+        }
+    }
+
     @Test
     void defaultsV1FenceOnlyWhatAsksForIt() {
         DataSource database = Server.H2.createDatabase();
@@ -221,7 +236,7 @@ class FencingSetupTests {
             });
 
             assertThat(shop.committedBalance(id)).isEqualTo(3);
-            assertThat(output.getAll()).doesNotContain("merge sql error", "fall back");
+            assertThat(output.getAll()).doesNotContain("merge sql error", "fall back", "sql injection");
         }
     }
 

@@ -13,6 +13,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.StaleTokenException;
@@ -129,6 +130,24 @@ class HarmlessFencingTests {
         }
         deposit();
         assertThat(shop.committedBalance(id)).isEqualTo(2);
+    }
+
+    @Test
+    void transactionKeepsALockFromCodeWhileMyBatisHoldsItsWritesBack() {
+        ProgramWriter batch = ProgramWriter.all(shop).stream()
+                .filter(ProgramWriter::isBuffered)
+                .findFirst()
+                .orElseThrow();
+        LockOptions once = locks.optionsFor(resource).withWaitAtMost(Duration.ZERO);
+
+        shop.inTransaction(() -> {
+            shop.locked(resource, () -> batch.mapper().insert(id, 1));
+
+            assertThat(locks.acquireAsync(resource, once))
+                    .failsWithin(Duration.ofMinutes(1))
+                    .withThrowableThat()
+                    .withCauseInstanceOf(LockNotAcquiredException.class);
+        });
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.coordination.spring.internal.fence;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -26,6 +27,10 @@ final class LockedProgram {
         BRIEF_LOCK,
         /** Another thread enters the current lease, and writes in a transaction of its own. */
         WORKER,
+        /** Runs a statement that commits the transaction on MariaDB and MySQL. */
+        IMPLICIT_COMMIT,
+        /** Catches the error of a statement, on PostgreSQL within a savepoint. */
+        CAUGHT_ERROR,
         /** Reads and writes the account in one transaction. */
         DEPOSIT,
         /** Reads the account in one transaction, and writes it in another. */
@@ -34,6 +39,8 @@ final class LockedProgram {
 
     /** The key of the lock that protects the account. */
     static final int ACCOUNT = 0;
+
+    private static final List<Action> SIDE_ACTIONS = List.copyOf(EnumSet.range(Action.READ, Action.CAUGHT_ERROR));
 
     private final Random random;
     private final List<Propagation> propagations = new ArrayList<>(
@@ -70,7 +77,7 @@ final class LockedProgram {
     private List<Step> steps(int depth) {
         return Stream.<Step>generate(() -> depth > 0 && random.nextInt(3) == 0
                         ? wrap(steps(depth - 1))
-                        : Action.values()[random.nextInt(6)])
+                        : SIDE_ACTIONS.get(random.nextInt(SIDE_ACTIONS.size())))
                 .limit(random.nextInt(3))
                 .toList();
     }

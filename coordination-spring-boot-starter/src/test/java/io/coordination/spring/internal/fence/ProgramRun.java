@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
@@ -65,13 +66,17 @@ final class ProgramRun {
     private final Shop shop;
     private final Server server;
     private final Locking locking;
+    private final ProgramWriter writer;
     private final DistributedLockManager locks;
     private final Map<Integer, ReentrantLock> plainLocks = new ConcurrentHashMap<>();
     private final Deque<Set<Integer>> keysOfOtherTransactions = new ArrayDeque<>();
     private final List<Object> results = new ArrayList<>();
     private final AtomicInteger writes = new AtomicInteger();
+    private boolean hasDeposited;
+    private int openSavepoints;
 
-    ProgramRun(Shop shop, Server server, Locking locking) {
+    ProgramRun(Shop shop, Server server, Locking locking, ProgramWriter writer) {
+        this.writer = writer;
         this.shop = shop;
         this.server = server;
         this.locking = locking;
@@ -114,7 +119,10 @@ final class ProgramRun {
                 if (isSeparate) {
                     keysOfOtherTransactions.push(new HashSet<>());
                 }
+                int savepoints = status.hasSavepoint() ? 1 : 0;
+                openSavepoints += savepoints;
                 transaction.body().forEach(this::perform);
+                openSavepoints -= savepoints;
                 if (isSeparate) {
                     keysOfOtherTransactions.pop();
                 }
@@ -137,6 +145,7 @@ final class ProgramRun {
     }
 
     private void act(Action action) {
+        hasDeposited |= action == Action.DEPOSIT || action == Action.SPLIT_DEPOSIT;
         switch (action) {
             case READ ->
                 results.add(
@@ -160,7 +169,10 @@ final class ProgramRun {
                 }
                 Locked brief = new Locked(BRIEF_KEY, false, List.of());
                 perform(brief);
-                onOtherThread(() -> lock(brief, () -> shop.inTransaction(this::write)));
+                // A transaction with a batch keeps the lock
+                if (!writer.isBuffered()) {
+                    onOtherThread(() -> lock(brief, () -> shop.inTransaction(this::write)));
+                }
             }
             case WORKER -> {
                 Optional<Lease> lease = locks.current();
@@ -170,6 +182,13 @@ final class ProgramRun {
                     frame.ifPresent(LeaseFrame::close);
                 });
             }
+            case IMPLICIT_COMMIT -> {
+                // It would commit a deposit unfenced, and remove Spring's savepoints
+                if (!hasDeposited && openSavepoints == 0 && server != Server.POSTGRESQL) {
+                    shop.jdbc.execute("truncate table coupon");
+                }
+            }
+            case CAUGHT_ERROR -> shop.inTransaction(this::catchError);
             case DEPOSIT -> deposit(shop, () -> {});
             case SPLIT_DEPOSIT -> {
                 TransactionTemplate readOnly = template(Propagation.REQUIRED);
@@ -194,8 +213,17 @@ final class ProgramRun {
         }
     }
 
+    private void catchError() {
+        shop.jdbc.execute("savepoint attempt");
+        try {
+            shop.jdbc.update("insert into account (id, balance) values (?, -1)", Shop.newId());
+        } catch (DataAccessException expected) {
+            shop.jdbc.execute(server == Server.POSTGRESQL ? "rollback to savepoint attempt" : "do 0");
+        }
+    }
+
     private void write() {
-        shop.jdbc.update("insert into tag values (?, ?)", account, writes.incrementAndGet());
+        writer.mapper().insert(account, writes.incrementAndGet());
     }
 
     private void lock(Locked step, Runnable body) {

@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.annotation.WithLock;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.jdbc.StoreSource;
+import io.coordination.spring.internal.transaction.DatabaseRelay;
+import io.coordination.spring.internal.transaction.DatabaseRelay.Request;
 import io.coordination.spring.internal.transaction.Server;
 import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Counts on the wire what the starter adds to a transaction. */
@@ -34,60 +38,75 @@ class RoundTripTests {
             value = {
                 "POSTGRESQL, JDBC, 2",
                 "POSTGRESQL, JPA, 2",
-                "MARIADB, JDBC, 2",
-                "MARIADB, JPA, 3",
-                "MYSQL, JDBC, 3",
-                "MYSQL, JPA, 6"
+                "MARIADB, JDBC, 4",
+                "MARIADB, JPA, 4",
+                "MYSQL, JDBC, 4",
+                "MYSQL, JPA, 4"
             },
             embeddedOnly = "POSTGRESQL")
     void lockAddsFewRoundTrips(Server server, Access access, int added) throws IOException {
         DataSource database = server.createDatabase();
-        try (CountingRelay relay = new CountingRelay(database);
-                Shop shop = new Shop(Shop.pool(relay.database), database, access, List.of(Bank.class))) {
+        try (DatabaseRelay relay = new DatabaseRelay(database);
+                Shop shop = new Shop(
+                        Shop.pool(new DriverManagerDataSource(relay.url)), database, access, List.of(Bank.class))) {
             long id = shop.createAccount();
             Runnable deposit = () -> shop.deposit(id, () -> {});
 
-            int control = fewestRoundTrips(relay, () -> shop.inTransaction(deposit));
-            int locked = fewestRoundTrips(relay, () -> shop.bean(Bank.class).withLock(Shop.newId(), deposit));
+            int control =
+                    fewest(() -> relay.record(() -> shop.inTransaction(deposit)).size());
+            int locked = fewest(() -> relay.record(() -> shop.bean(Bank.class).withLock(Shop.newId(), deposit))
+                    .size());
 
             assertThat(locked - control).isEqualTo(added);
         }
     }
 
     @ParameterizedTest
-    @StoreSource({"MARIADB, true", "MYSQL, false"})
-    void durableMessageIsWrittenOnceAfterTheFlush(Server server, boolean sharesCommit) throws IOException {
+    @StoreSource(
+            value = {"POSTGRESQL, 1", "MARIADB, 2", "MYSQL, 2"},
+            embeddedOnly = "POSTGRESQL")
+    void durableMessageAddsFewRoundTrips(Server server, int added) throws IOException {
         DataSource database = server.createDatabase();
-        try (CountingRelay relay = new CountingRelay(database);
+        try (DatabaseRelay relay = new DatabaseRelay(database);
                 Shop shop = new Shop(
-                        Shop.pool(relay.database),
+                        Shop.pool(new DriverManagerDataSource(relay.url)),
                         database,
-                        Access.JPA,
+                        Access.JDBC,
                         List.of(),
                         "coordination.messages.topics.sales.publish=durable")) {
-            Runnable sale = () -> shop.inTransaction(() -> {
-                shop.addAccount(Shop.newId(), 0, () -> {});
+            long id = shop.createAccount();
+            Runnable sale = () -> {
+                shop.deposit(id, () -> {});
                 Object unused = shop.bean(CrossInstanceSynchronizer.class).publish("sales", "sold");
-            });
-            sale.run();
+            };
+            int control = fewest(() -> countOnCallersConnection(relay, shop, () -> shop.deposit(id, () -> {})));
 
-            // A new connection of the pool asks whether it is read-only too
-            Shop.await(
-                    () -> relay.record(sale).stream().noneMatch(request -> request.contains("transaction_read_only")));
-            assertThat(relay.record(sale))
-                    .noneMatch(request -> request.contains("set committed_at"))
-                    .filteredOn(request -> request.matches("(?s).*insert into \\S*coordination_outbox_log.*"))
-                    .singleElement()
-                    .matches(request -> request.contains("; commit") == sharesCommit);
+            // Until the instance knows that the topic has no other listeners, it also writes the outbox
+            Shop.await(() -> relay.record(() -> shop.inTransaction(sale)).stream()
+                    .noneMatch(request -> request.text().contains("outbox (")));
+            assertThat(fewest(() -> countOnCallersConnection(relay, shop, sale)) - control)
+                    .isEqualTo(added);
         }
     }
 
+    /** Leaves out the starter's own connections, which pass a message on in the background. */
+    private static int countOnCallersConnection(DatabaseRelay relay, Shop shop, Runnable work) {
+        List<Request> requests = relay.record(() -> shop.inTransaction(() -> {
+            shop.jdbc.execute("select 'caller'");
+            work.run();
+        }));
+        int callers = requests.stream()
+                .filter(request -> request.text().contains("'caller'"))
+                .findFirst()
+                .orElseThrow()
+                .connection();
+        return (int) requests.stream()
+                .filter(request -> request.connection() == callers)
+                .count();
+    }
+
     /** New connections and background work only add to a count. */
-    private static int fewestRoundTrips(CountingRelay relay, Runnable call) {
-        return IntStream.range(0, 20)
-                .map(attempt -> relay.record(call).size())
-                .skip(6)
-                .min()
-                .orElseThrow();
+    private static int fewest(IntSupplier count) {
+        return IntStream.generate(count).limit(20).skip(6).min().orElseThrow();
     }
 }

@@ -168,6 +168,22 @@ class LostValuesTests {
     }
 
     @Test
+    void noAdviceIsToWriteAHiddenField() throws Exception {
+        WriteOnly value = new WriteOnly(700, "4");
+        for (PayloadCodec codec : PAYLOAD_CODECS) {
+            assertThat(codec.checks().verify(value, codec.write(value)).loss())
+                    .contains("hides that field")
+                    .doesNotContain("writes");
+        }
+        for (ValueCodec codec : VALUE_CODECS) {
+            assertThat(codec.findUnwrittenValue(List.of(value))).contains("hides that field");
+            assertThat(codec.findProblems(WriteOnly.class).toString())
+                    .contains("hides that field")
+                    .doesNotContain("Let Jackson");
+        }
+    }
+
+    @Test
     void damagedNotesNeverMakeReadingFail() throws Exception {
         Object value = new Untyped(Map.of("rows", Collections.nCopies(100, 7L)));
         PayloadCodec codec = PAYLOAD_CODECS.get(1);

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -259,10 +260,10 @@ abstract class TimerCases {
                 for (int i = lead; i < 0 && timers.find(TOPIC, id).isPresent(); i++) {
                     other.bean(TimerService.class).wake();
                 }
-                other.inTransaction(() -> {
+                repeatAfterDeadlock(() -> other.inTransaction(() -> {
                     boolean isPaid = other.bean(Timers.class).cancel(TOPIC, id) && paid.add(id);
                     headStart.addAndGet(isPaid ? -1 : 1);
-                });
+                }));
             });
             Shop.await(() -> paid.size() + FIRED.size() >= RACES);
             fireAll();
@@ -272,6 +273,16 @@ abstract class TimerCases {
         assertThat(paid).isNotEmpty();
         assertThat(FIRED).isNotEmpty();
         assertThat(Stream.concat(paid.stream(), FIRED.stream())).hasSize(RACES).doesNotHaveDuplicates();
+    }
+
+    /** As the guide asks. If InnoDB purges the rows for which two cancels have waited, it locks their gap for both. */
+    private static void repeatAfterDeadlock(Runnable transaction) {
+        try {
+            transaction.run();
+        } catch (CannotAcquireLockException deadlock) {
+            assertThat(deadlock).hasMessageContaining("Deadlock found");
+            repeatAfterDeadlock(transaction);
+        }
     }
 
     @ParameterizedTest

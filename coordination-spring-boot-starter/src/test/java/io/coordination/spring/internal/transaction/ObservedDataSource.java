@@ -14,10 +14,15 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 public final class ObservedDataSource extends DelegatingDataSource {
 
     /** Receives the SQL of a prepared statement, and otherwise the name of the JDBC method. */
-    public final ThreadLocal<Consumer<String>> listener = ThreadLocal.withInitial(() -> sql -> {});
+    public final ThreadLocal<Consumer<String>> listener;
 
     public ObservedDataSource(DataSource pool) {
-        super(pool);
+        this(pool, ThreadLocal.withInitial(() -> sql -> {}));
+    }
+
+    ObservedDataSource(DataSource target, ThreadLocal<Consumer<String>> listener) {
+        super(target);
+        this.listener = listener;
     }
 
     /** Returns a data source whose kind the starter does not know, so that it cannot open connections of its own. */

@@ -39,6 +39,15 @@ public enum Server {
         return database;
     }
 
+    /** Returns the URL of a database of {@link #createDatabase}, with its user. */
+    public static String urlOf(DataSource database) {
+        return database instanceof PGSimpleDataSource postgres
+                ? postgres.getUrl().replaceFirst("\\?.*", "") + "?user=postgres"
+                : database instanceof MariaDbDataSource mariaDb
+                        ? mariaDb.getUrl()
+                        : String.valueOf(((DriverManagerDataSource) database).getUrl());
+    }
+
     /** Returns a data source that reaches the same database by another name of its host. */
     public DataSource withOtherUrl(DataSource database) {
         return switch (this) {

@@ -33,6 +33,8 @@ enum TransactionEnd {
     CAUGHT_LOCK_TIMEOUT,
     CAUGHT_DEADLOCK,
     TRUNCATED_TABLE,
+    TRUNCATED_TABLE_AND_CAUGHT_DUPLICATE_KEY,
+    OPTIMIZED_TABLE,
     KILLED_CONNECTION,
     FAILING_CALLBACK,
     FAILING_FLUSH,
@@ -43,8 +45,9 @@ enum TransactionEnd {
     /** Whether the work is committed. PostgreSQL rolls back after any error, and the others only after a deadlock. */
     boolean commitsOn(Server server) {
         return switch (this) {
-            case COMMIT, CAUGHT_DUPLICATE_KEY_IN_SAVEPOINT, TRUNCATED_TABLE -> true;
-            case CAUGHT_DUPLICATE_KEY, CAUGHT_LOCK_TIMEOUT -> server != Server.POSTGRESQL;
+            case COMMIT, CAUGHT_DUPLICATE_KEY_IN_SAVEPOINT, TRUNCATED_TABLE, OPTIMIZED_TABLE -> true;
+            case CAUGHT_DUPLICATE_KEY, TRUNCATED_TABLE_AND_CAUGHT_DUPLICATE_KEY, CAUGHT_LOCK_TIMEOUT ->
+                server != Server.POSTGRESQL;
             default -> false;
         };
     }
@@ -86,6 +89,12 @@ enum TransactionEnd {
             case CAUGHT_LOCK_TIMEOUT -> catchLockTimeout(shop);
             case CAUGHT_DEADLOCK -> catchDeadlock(server, shop);
             case TRUNCATED_TABLE -> shop.jdbc.execute("truncate table coupon");
+            case TRUNCATED_TABLE_AND_CAUGHT_DUPLICATE_KEY -> {
+                shop.jdbc.execute("truncate table coupon");
+                catchDuplicateKey(shop);
+            }
+            case OPTIMIZED_TABLE ->
+                shop.jdbc.execute(server == Server.POSTGRESQL ? "analyze coupon" : "optimize table coupon");
             case KILLED_CONNECTION -> server.kill(shop.jdbc, shop.outside);
             case FAILING_CALLBACK ->
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

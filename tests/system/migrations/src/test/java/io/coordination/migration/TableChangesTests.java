@@ -101,6 +101,7 @@ class TableChangesTests {
         try (var initializer =
                 new TableInitializer(BorrowedConnections.ofCaller(database.dataSource()), () -> {}, List.of())) {
             initializer.create(new TableSet(Feature.TIMER, Feature.TIMER.defaultName));
+            initializer.create(new TableSet(Feature.MARKER, Feature.MARKER.defaultName));
         }
         try (Connection connection = database.dataSource().getConnection()) {
             new TableUpgrade(CHANGES, UnaryOperator.identity()).run(connection);

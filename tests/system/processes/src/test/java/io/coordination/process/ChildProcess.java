@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -67,6 +68,7 @@ final class ChildProcess {
 
     /** Waits for the next response of the given kind to a command. */
     Line awaitResponse(Kind kind) {
+        List<Line> others = new ArrayList<>();
         while (true) {
             Line line;
             try {
@@ -75,11 +77,13 @@ final class ChildProcess {
                 throw new IllegalStateException("The test was interrupted unexpectedly.", e);
             }
             if (line == null) {
-                throw new IllegalStateException(run + " did not report " + kind + " within " + TIMEOUT_SECONDS + " s.");
+                throw new IllegalStateException(
+                        run + " did not report " + kind + " within " + TIMEOUT_SECONDS + " s, but " + others + ".");
             }
             if (line.kind() == kind) {
                 return line;
             }
+            others.add(line);
         }
     }
 
@@ -160,7 +164,7 @@ final class ChildProcess {
         }
         history.record(run, line);
         if (line.kind() == Kind.LINKS
-                || line.detail().equals(CommandHandler.LEASE_DETAIL) && line.kind() != Kind.HELD) {
+                || line.detail().startsWith(CommandHandler.LEASE_DETAIL) && line.kind() != Kind.HELD) {
             responses.add(line);
         }
     }

@@ -41,7 +41,7 @@ record LeaseSession(Reporter reporter, Ledger ledger, Lease lease, long requeste
         } catch (StaleTokenException stale) {
             reporter.report(Kind.REJECTED, lease, startedAt, details);
         } catch (DataAccessException | TransactionException | LeaseLostException failure) {
-            reporter.report(Kind.FAILED, lease, startedAt, String.valueOf(failure.getMessage()));
+            reporter.report(Kind.FAILED, lease, startedAt, details + ": " + failure);
         }
     }
 

@@ -72,6 +72,17 @@ class Accounts {
         return work;
     }
 
+    @AtomicOperation(name = "flux-sale", rollback = "refund")
+    @WithLock(name = "account", key = "#id")
+    @Transactional
+    public <T> Flux<T> sellAsFlux(String id, Mono<T> work, Runnable onRefund) {
+        return work.flux();
+    }
+
+    public void refund(String id, Mono<?> work, Runnable onRefund) {
+        onRefund.run();
+    }
+
     @Transactional
     public <T> Mono<T> runInTransaction(Mono<T> work) {
         return work;

@@ -13,6 +13,7 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.message.ReactiveMessages;
 import java.sql.Connection;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -225,7 +227,7 @@ class TransactionTests {
                 }))
                 .then(accounts.incrementBalance(id));
         Disposable subscription = (isOperation
-                        ? accounts.runAsTransactionalOperation(id, work)
+                        ? accounts.sellAsFlux(id, work, () -> {}).then()
                         : accounts.runInLockedTransaction(id, work))
                 .subscribe();
         isCommitting.join();
@@ -240,11 +242,7 @@ class TransactionTests {
 
     @Test
     void cancellationDuringTheCommitKeepsTheLock() throws Exception {
-        DATABASE.jdbc().execute("""
-                create function pause() returns trigger language plpgsql as
-                    'begin perform pg_advisory_xact_lock(1); return null; end';
-                create constraint trigger pause after update on account deferrable initially deferred
-                    for each row when (new.id = '%s') execute function pause()""".formatted(id));
+        pauseCommit();
         try (Connection blocker = DATABASE.jdbc().getDataSource().getConnection()) {
             blocker.createStatement().execute("select pg_advisory_lock(1)");
             Disposable subscription = accounts.runInLockedTransaction(id, accounts.incrementBalance(id))
@@ -257,6 +255,58 @@ class TransactionTests {
         }
         await().until(this::isFree);
         assertThat(DATABASE.balance(id)).isEqualTo(1);
+    }
+
+    @Test
+    void operationCannotBeCancelledDuringItsCommit() throws Exception {
+        pauseCommit();
+        AtomicOperationExecutor operations = bank.getBean(AtomicOperationExecutor.class);
+        CompletableFuture<Void> result;
+        try (Connection blocker = DATABASE.jdbc().getDataSource().getConnection()) {
+            blocker.createStatement().execute("select pg_advisory_lock(1)");
+            result = accounts.runAsTransactionalOperation(id, accounts.incrementBalance(id))
+                    .toFuture();
+            await().until(() -> countSessions("wait_event = 'advisory'") == 1);
+
+            assertThat(operations.operations())
+                    .isNotEmpty()
+                    .noneMatch(running -> operations
+                            .find(running.id())
+                            .filter(handle -> handle.cancel("the test"))
+                            .isPresent());
+        }
+        result.join();
+        assertThat(DATABASE.balance(id)).isEqualTo(1);
+    }
+
+    @Test
+    void subscriberThatCancelsDuringTheCommitGetsNoRefund() throws Exception {
+        pauseCommit();
+        AtomicBoolean isRefunded = new AtomicBoolean();
+        try (Connection blocker = DATABASE.jdbc().getDataSource().getConnection()) {
+            blocker.createStatement().execute("select pg_advisory_lock(1)");
+            Disposable subscription = accounts.sellAsFlux(id, accounts.incrementBalance(id), () -> isRefunded.set(true))
+                    .subscribe();
+            await().until(() -> countSessions("wait_event = 'advisory'") == 1);
+
+            subscription.dispose();
+
+            await().until(() ->
+                    bank.getBean(AtomicOperationExecutor.class).operations().isEmpty());
+        }
+        awaitEndOfTransactions();
+        assertThat(DATABASE.balance(id)).isEqualTo(1);
+        assertThat(isRefunded).isFalse();
+    }
+
+    /** Makes the commit of an update of this account wait for the advisory lock 1. */
+    private void pauseCommit() {
+        DATABASE.jdbc().execute("""
+                create or replace function pause() returns trigger language plpgsql as
+                    'begin perform pg_advisory_xact_lock(1); return null; end';
+                drop trigger if exists pause on account;
+                create constraint trigger pause after update on account deferrable initially deferred
+                    for each row when (new.id = '%s') execute function pause()""".formatted(id));
     }
 
     @Test

@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 /** A child process whose output is written to {@code target/processes}. */
 final class Program {
 
-    static final Duration TIMEOUT = Duration.ofMinutes(2);
+    /** Beside the other system tests, a start may take two minutes. */
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Path log;
     private final Process process;

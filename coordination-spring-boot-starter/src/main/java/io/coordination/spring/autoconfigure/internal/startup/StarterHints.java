@@ -1,9 +1,7 @@
 package io.coordination.spring.autoconfigure.internal.startup;
 
-import io.coordination.jdbc.internal.dialect.RollbackObserver;
 import io.coordination.spring.actuate.Boot3HealthIndicator;
 import io.coordination.spring.job.SpringTasks;
-import java.sql.Connection;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -60,14 +58,7 @@ public final class StarterHints implements RuntimeHintsRegistrar {
         hints.resources().registerPattern("io/coordination/spring/page/page.*");
         SpringTasks.WRAPPER_CLASS_NAMES.forEach(
                 name -> ifPresent(name, classLoader, type -> registerFields(type, hints)));
-        ifPresent("com.zaxxer.hikari.pool.ProxyConnection", classLoader, type -> {
-            registerFields(type, hints);
-            hints.proxies().registerJdkProxy(Connection.class);
-            for (Class<?> proxied : RollbackObserver.PROXIED_TYPES) {
-                hints.proxies().registerJdkProxy(proxied);
-                hints.reflection().registerType(proxied, MemberCategory.INVOKE_PUBLIC_METHODS);
-            }
-        });
+
         registerFields(SimpleKey.class, hints);
         hints.reflection()
                 .registerTypeIfPresent(

@@ -1,0 +1,39 @@
+package io.coordination.jdbc.internal.transaction;
+
+import static io.coordination.jdbc.internal.transaction.OptionalLibraries.HAS_HIBERNATE;
+
+import java.sql.Connection;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
+
+/**
+ * A connection of the pool that the calling thread holds without a transaction. Spring keeps one during the callbacks
+ * of a transaction, and open-in-view until the request ends.
+ *
+ * @param isIdle false if it may have an open result, or the work of a transaction whose end has failed
+ */
+public record HeldConnection(Connection connection, boolean isIdle) {
+
+    /** Returns null if the thread holds none of this data source, or has a transaction on it. */
+    public static @Nullable HeldConnection find(DataSource dataSource) {
+        // The starter's own callbacks hide the resources of a transaction that has ended
+        Object hidden = TransactionOutcome.hiddenResources()
+                .get(TransactionSynchronizationUtils.unwrapResourceIfNecessary(dataSource));
+        for (ThreadTransaction known = ThreadTransaction.innermost(); known != null; known = known.outer()) {
+            TransactionConnection held = known.connection();
+            if (held != null && (held.isBoundTo(dataSource) || held.isHeldBy(hidden))) {
+                // Other JPA providers than Hibernate return theirs with the commit
+                Connection connection = known.isOpen() || held.isUnused() ? null : held.get();
+                return connection == null
+                        ? null
+                        : new HeldConnection(connection, known.isEndConfirmed && !held.isInUse());
+            }
+        }
+        HibernateTransaction ended = HAS_HIBERNATE && !TransactionSynchronizationManager.hasResource(dataSource)
+                ? HibernateTransaction.findEnded(dataSource)
+                : null;
+        return ended == null ? null : new HeldConnection(ended.connection(), !ended.hasOpenResult());
+    }
+}
