@@ -26,8 +26,19 @@ public final class RingBuffer<T> {
     }
 
     public void add(T value) {
-        long sequence = next.getAndIncrement();
-        slots.set(slot(sequence), new Entry<>(sequence, value));
+        store(claim(), value);
+    }
+
+    long claim() {
+        return next.getAndIncrement();
+    }
+
+    /** Keeps the newer entry, because other threads may have gone round the buffer since the claim. */
+    void store(long sequence, T value) {
+        slots.accumulateAndGet(
+                slot(sequence),
+                new Entry<>(sequence, value),
+                (stored, added) -> stored == null || stored.number() < added.number() ? added : stored);
     }
 
     long addedCount() {
