@@ -264,8 +264,10 @@ final class CallRunner {
             return result;
         }
 
+        /** An outer body that can still succeed must not go on before the rollback of its nested operation. */
         private boolean releaseCaller() {
-            return stepLock.runStep((now, effects) -> lifecycle.releaseCaller(call, now, effects));
+            return (!(call.outer instanceof OperationCall<?> outer) || outer.isCancelled())
+                    && stepLock.runStep((now, effects) -> lifecycle.releaseCaller(call, now, effects));
         }
 
         /**

@@ -272,13 +272,10 @@ final class OperationRun {
         return startNextRollback(now);
     }
 
-    /**
-     * Records that the rollback has got no connection. Returns null if that counts as a failed attempt, because a
-     * caller must wait for this rollback, and may hold the connection that it needs.
-     */
+    /** Records that the rollback has got no connection. Returns null if that counts as a failed attempt. */
     @Nullable
     Step delayRollback(long now) {
-        if (phase != Phase.UNDO || outcome == null || task.outer != null || !rollbackStack.tryRestart(now)) {
+        if (phase != Phase.UNDO || !rollbackStack.tryRestart(now)) {
             return null;
         }
         abandoned = false;
