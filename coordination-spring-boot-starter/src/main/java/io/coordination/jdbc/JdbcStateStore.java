@@ -3,6 +3,7 @@ package io.coordination.jdbc;
 import io.coordination.Internal;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Substitute;
 import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
@@ -30,7 +31,7 @@ import org.springframework.dao.DataAccessException;
 
 /**
  * Stores shared states in a PostgreSQL, MariaDB, MySQL or H2 database. A change made within a transaction on this data
- * source is part of that transaction. Any other change is committed immediately on a separate connection. This includes
+ * source is part of that transaction. Any other change is committed immediately. This includes
  * a change made after a transaction has committed, if an {@link EndedTransactions} listener is registered with its
  * transaction manager.
  *
@@ -65,7 +66,7 @@ public final class JdbcStateStore implements SharedStateStore {
 
     /** Creates a store that uses the given table. */
     public JdbcStateStore(DataSource dataSource, StateTable table) {
-        this(new CallersTransaction(dataSource, tablesOf(table)), table, null, false);
+        this(transactionOn(dataSource, table), table, null, false);
     }
 
     /**
@@ -76,7 +77,7 @@ public final class JdbcStateStore implements SharedStateStore {
     @Internal
     public JdbcStateStore(DataSource dataSource, StateTable table, DataSource applicationDataSource) {
         this(
-                new CallersTransaction(dataSource, tablesOf(table)),
+                transactionOn(dataSource, table),
                 table,
                 new OtherDataSource(
                         new CallersTransaction(applicationDataSource, tablesOf(table)),
@@ -93,6 +94,20 @@ public final class JdbcStateStore implements SharedStateStore {
         this.table = table;
         this.application = application;
         this.ignoresTransactions = ignoresTransactions;
+    }
+
+    private static CallersTransaction transactionOn(DataSource dataSource, StateTable table) {
+        return new CallersTransaction(dataSource, tablesOf(table), Substitute.withOnlyTable(table.name()));
+    }
+
+    /**
+     * {@return the name of the table}
+     *
+     * @hidden
+     */
+    @Internal
+    public String tableName() {
+        return table.name();
     }
 
     private static TableSet tablesOf(StateTable table) {

@@ -141,6 +141,7 @@ class DedicatedConnectionsTests {
 
         try (Connection onlyConnection = applicationDataSource.getConnection()) {
             onlyConnection.createStatement().close();
+            assertThat(PoolState.hasSpareConnection(applicationDataSource)).isFalse();
             acquireRenewAndRelease(leaseStore);
         }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -39,15 +38,14 @@ public final class CallersTransaction {
     private final PoolBypass bypass;
 
     public CallersTransaction(DataSource dataSource, Database.Explainer explainer) {
-        this(dataSource, explainer, caller -> false);
+        this(dataSource, explainer, Substitute.NONE);
     }
 
-    /** @param reachesTables for statements that name the schema of their tables, and so work on a tenant's connection too */
-    public CallersTransaction(DataSource dataSource, Database.Explainer explainer, Predicate<Session> reachesTables) {
+    public CallersTransaction(DataSource dataSource, Database.Explainer explainer, Substitute substitute) {
         this.dataSource = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
         this.database = new Database(BorrowedConnections.ofCaller(dataSource), Timeouts.DEFAULT_TIMEOUT, explainer);
         this.explainer = explainer;
-        this.bypass = new PoolBypass(this.dataSource, reachesTables);
+        this.bypass = new PoolBypass(this.dataSource, substitute);
     }
 
     public DataSource dataSource() {

@@ -1,8 +1,12 @@
 package io.coordination.jdbc.internal.connection;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link OwnConnections} of one application context, which keep no connection open while it is stopped.
@@ -18,6 +22,17 @@ public final class ConnectionGroup {
     public void add(OwnConnections connections) {
         connections.suspendIf(() -> isSuspended);
         members.add(connections);
+    }
+
+    /** Returns null unless a feature has seen that its connections lead where the data source leads without a tenant. */
+    @Nullable
+    Connection openIfVerified(DataSource dataSource) throws SQLException {
+        for (OwnConnections connections : members) {
+            if (connections.dataSource().equals(dataSource) && connections.bypassesPool()) {
+                return connections.open();
+            }
+        }
+        return null;
     }
 
     /**

@@ -130,6 +130,25 @@ public final class KnownDataSources {
         }
     }
 
+    /** Like {@link #isPlainHikariPool}, but also accepts a router that only chooses among such pools. */
+    static boolean selectsPlainHikariPool(@Nullable DataSource dataSource) {
+        if (dataSource instanceof LazyConnectionDataSourceProxy lazy
+                && lazy.getClass() == LazyConnectionDataSourceProxy.class) {
+            return selectsPlainHikariPool(lazy.getTargetDataSource());
+        }
+        if (!(dataSource instanceof AbstractRoutingDataSource router)) {
+            return isPlainHikariPool(dataSource);
+        }
+        return Stream.of("getConnection", "determineTargetDataSource")
+                        .map(name -> ReflectionUtils.findMethod(router.getClass(), name))
+                        .allMatch(method ->
+                                method != null && method.getDeclaringClass() == AbstractRoutingDataSource.class)
+                && Stream.concat(
+                                router.getResolvedDataSources().values().stream(),
+                                Stream.ofNullable(router.getResolvedDefaultDataSource()))
+                        .allMatch(KnownDataSources::isPlainHikariPool);
+    }
+
     /** Returns null if the data source is of an unknown kind or does not expose its settings. */
     static @Nullable ConnectionSettings readSettings(DataSource dataSource) {
         DataSource pool = findPool(dataSource);

@@ -22,10 +22,15 @@ public final class PoolState {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final String HIKARI_WAITING = "hikariPoolMXBean.threadsAwaitingConnection";
+    private static final String HIKARI_ACTIVE = "hikariPoolMXBean.activeConnections";
 
     /** The number of waiting threads in HikariCP, Tomcat, c3p0 and Druid. */
     private static final List<String> WAITING =
             List.of(HIKARI_WAITING, "waitCount", "numThreadsAwaitingCheckoutDefaultUser", "waitThreadCount");
+
+    /** The number of connections in use, and its maximum, in Tomcat, c3p0 and Druid. */
+    private static final Map<String, String> LIMITS =
+            Map.of("active", "maxActive", "numBusyConnectionsDefaultUser", "maxPoolSize", "activeCount", "maxActive");
 
     /** Longer than it takes to open a connection. */
     private static final Duration PROBE_PATIENCE = Duration.ofMillis(500);
@@ -40,7 +45,16 @@ public final class PoolState {
     /** Returns whether a connection is available without waiting, or true if that is unknown. */
     public static boolean hasSpareConnection(DataSource dataSource) {
         DataSource pool = KnownDataSources.findPool(dataSource);
-        return pool == null || read(pool, HIKARI_WAITING) <= 0 && !isHikariFull(pool);
+        if (pool == null) {
+            return true;
+        }
+        // HikariCP also has waiting threads while it grows, and a free connection while it hands one over
+        int waiting = read(pool, HIKARI_WAITING);
+        return waiting >= 0
+                ? waiting + read(pool, HIKARI_ACTIVE) < read(pool, "maximumPoolSize")
+                : !isDbcpFull(pool)
+                        && LIMITS.entrySet().stream()
+                                .noneMatch(limit -> isFull(pool, limit.getKey(), limit.getValue()));
     }
 
     /**
@@ -85,7 +99,7 @@ public final class PoolState {
     }
 
     private static boolean isHikariFull(DataSource pool) {
-        return isFull(pool, "hikariPoolMXBean.activeConnections", "maximumPoolSize");
+        return isFull(pool, HIKARI_ACTIVE, "maximumPoolSize");
     }
 
     /** DBCP2 does not publish its number of waiting threads. */

@@ -7,6 +7,7 @@ import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Substitute;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.schema.Feature;
@@ -51,7 +52,7 @@ public final class OutboxWriter {
         this.keys = new OutboxKeys(cluster);
         this.headers = new HeadersColumn(database, List.of(table.name()));
         this.location = new TableLocation(database, table.name());
-        this.transaction = new CallersTransaction(dataSource, tables, location::isReachedBy);
+        this.transaction = new CallersTransaction(dataSource, tables, Substitute.always(location::isReachedBy));
     }
 
     /**

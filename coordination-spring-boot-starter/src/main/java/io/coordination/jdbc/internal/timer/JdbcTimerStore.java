@@ -9,6 +9,7 @@ import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Substitute;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -61,8 +62,9 @@ public final class JdbcTimerStore implements TimerStore {
         this.outbox = outbox;
         this.timerTable = new TableSet(Feature.TIMER, outbox.table.name());
         this.database = new Database(connections, DurableTables.TIMEOUT, timerTable);
-        this.transaction =
-                new CallersTransaction(outbox.transaction.dataSource(), timerTable, tables.location::isReachedBy);
+        // A timer records the schema of its connection
+        this.transaction = new CallersTransaction(
+                outbox.transaction.dataSource(), timerTable, Substitute.lastResort(tables.location::isReachedBy));
         this.writer = new TimerWriter(tables, outbox, transaction);
         this.format = new CachedRead<>(() -> database, () -> prepare(createTable));
     }

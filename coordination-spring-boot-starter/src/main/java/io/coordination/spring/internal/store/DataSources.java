@@ -210,7 +210,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
      * created.
      */
     private Connections connectionsForSetup(DataSource dataSource) {
-        return isOnDemand ? PoolBypass.ofStore(dataSource) : BorrowedConnections.ofCaller(dataSource);
+        return isOnDemand ? PoolBypass.ofStore(dataSource, ownConnections) : BorrowedConnections.ofCaller(dataSource);
     }
 
     /** See {@link TableInitializer#requireCreated}. */
@@ -263,7 +263,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
     public void requireTables(Feature feature, DataSource dataSource) {
         if (jdbc.requireTables() && !KnownDataSources.isRouted(dataSource)) {
             TableSet tables = tables(feature);
-            Database database = new Database(PoolBypass.ofStore(dataSource), DATABASE_TIMEOUT, tables);
+            Database database = new Database(PoolBypass.ofStore(dataSource, ownConnections), DATABASE_TIMEOUT, tables);
             initializer(dataSource).require(tables, () -> tables.require(tables.check(database), ""));
         }
     }

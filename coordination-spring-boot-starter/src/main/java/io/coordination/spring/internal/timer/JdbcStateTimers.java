@@ -2,6 +2,7 @@ package io.coordination.spring.internal.timer;
 
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Substitute;
 import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
@@ -33,11 +34,13 @@ final class JdbcStateTimers implements StateTimers {
     /** Not the application's manager: with JPA and open-in-view, its commit would flush the request's entities. */
     private final TransactionTemplate ownTransaction;
 
-    JdbcStateTimers(String topic, TimerService service, SharedStateStore states, DataSource dataSource) {
+    JdbcStateTimers(
+            String topic, TimerService service, SharedStateStore states, String stateTable, DataSource dataSource) {
         this.topic = topic;
         this.service = service;
         this.states = states;
-        this.transaction = new CallersTransaction(dataSource, Database.Explainer.NONE);
+        this.transaction =
+                new CallersTransaction(dataSource, Database.Explainer.NONE, Substitute.withOnlyTable(stateTable));
         DataSourceTransactionManager manager = new DataSourceTransactionManager(dataSource);
         TransactionTracker.attachTo(manager);
         this.ownTransaction = new TransactionTemplate(manager);

@@ -3,7 +3,9 @@ package io.coordination.spring.internal.timer;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.OncePerApplication;
+import io.coordination.jdbc.JdbcStateStore;
 import io.coordination.spring.internal.message.MessageRuntime;
+import io.coordination.spring.internal.store.DataSources;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.internal.StateTimeout;
@@ -30,7 +32,10 @@ public record StateTimersFactory(ListableBeanFactory beans, SharedStateStore sta
                 Subscriber.of(topic, String.class, new Listener(handler)).withOptions(OncePerApplication.DEFAULTS);
         TimerRuntime runtime = beans.getBean(TimerRuntime.class);
         TimerService service = runtime.service();
-        JdbcStateTimers timers = new JdbcStateTimers(topic, service, states, runtime.dataSource());
+        String table = states instanceof JdbcStateStore store
+                ? store.tableName()
+                : beans.getBean(DataSources.class).jdbc.stateTable();
+        JdbcStateTimers timers = new JdbcStateTimers(topic, service, states, table, runtime.dataSource());
         runtime.requireAtStartup(() -> timers.writeAtomically(() -> true));
         if (beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null) {
             throw new IllegalStateException("The timeouts of \"" + name + "\" need a transaction manager for the"

@@ -30,10 +30,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -150,11 +152,13 @@ class AfterCommitTests {
             places.forEach(place -> useEachFeature(shop, place));
             if (isAutoCommit) {
                 rollbackWaitsForTheConnection(shop, pool, output);
+            } else {
+                writeOfACallbackIsNotCommitted(shop);
             }
         }
     }
 
-    private static void shrinkToOne(HikariDataSource pool) {
+    static void shrinkToOne(HikariDataSource pool) {
         pool.setMaximumPoolSize(1);
         pool.getHikariPoolMXBean().softEvictConnections();
         Shop.await(() -> pool.getHikariPoolMXBean().getTotalConnections() <= 1);
@@ -195,7 +199,7 @@ class AfterCommitTests {
     }
 
     @SuppressWarnings("unchecked") // both definitions have these types
-    private static void pay(Shop shop, String name, String key) {
+    static void pay(Shop shop, String name, String key) {
         StateDefinition<Status, Void> definition = shop.bean(name, StateDefinition.class);
         assertThatNoException()
                 .isThrownBy(() -> shop.bean(SharedStates.class)
@@ -224,42 +228,32 @@ class AfterCommitTests {
         Shop.await(() -> REFUNDS.contains(id));
     }
 
-    /** The table of states is found by its name alone, so the schema of the connection decides. */
-    @Test
-    void schemaOfTheEndedTransactionDoesNotApplyToAState() {
-        DataSource database = Server.POSTGRESQL.createDatabase();
-        HikariDataSource pool = Shop.pool(database);
-        try (Shop shop = new Shop(
-                pool,
-                database,
-                Access.JDBC,
-                List.of(Services.class),
-                "coordination.messages.topics.sales.publish=durable")) {
-            shop.outside.execute("create schema tenant");
-            shrinkToOne(pool);
+    /** Without auto-commit, the pool rolls back what a callback has written on the connection. */
+    private static void writeOfACallbackIsNotCommitted(Shop shop) {
+        long id = Shop.newId();
 
-            shop.inTransaction(() -> {
-                shop.jdbc.execute("set search_path to tenant");
-                afterCommit(() -> {
-                    shop.bean(CrossInstanceSynchronizer.class).publish("sales", 7L);
-                    pay(shop, "plain", "7");
-                    pay(shop, "expiring", "7");
-                    shop.jdbc.execute("reset search_path");
-                });
-            });
+        useEachFeature(
+                shop,
+                work -> shop.inTransaction(() -> afterCommit(() -> {
+                    shop.jdbc.update("insert into account (id) values (?)", id);
+                    work.run();
+                })));
 
-            Shop.await(() -> RECEIVED.contains(7L));
-            assertThat(shop.outside.queryForList("select state from coordination_state", String.class))
-                    .containsExactly("PAID", "PAID");
-        }
+        assertThat(shop.hasRow("account where id = ?", id)).isFalse();
     }
 
-    @Test
-    void featuresMayStartAfterACommit() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void featuresMayStartAfterACommit(boolean isWrapped) {
         DataSource database = Server.POSTGRESQL.createDatabase();
         HikariDataSource pool = Shop.pool(database);
-        try (Shop shop = new Shop(
-                pool, database, Access.JDBC, List.of(), "coordination.messages.topics.sales.publish=durable")) {
+        try (pool;
+                Shop shop = new Shop(
+                        isWrapped ? new DelegatingDataSource(pool) : pool,
+                        database,
+                        Access.JDBC,
+                        List.of(),
+                        "coordination.messages.topics.sales.publish=durable")) {
             shrinkToOne(pool);
 
             shop.inTransaction(() -> afterCommit(() -> {
@@ -273,6 +267,23 @@ class AfterCommitTests {
             }));
 
             assertThat(shop.hasRow("coordination_outbox_timer")).isTrue();
+            assertThat(shop.hasRow("coordination_state")).isTrue();
+        }
+    }
+
+    @Test
+    void statesAloneMayStartBehindAWrapper() {
+        DataSource database = Server.POSTGRESQL.createDatabase();
+        try (HikariDataSource pool = Shop.pool(database);
+                Shop shop = new Shop(new DelegatingDataSource(pool), database, Access.JDBC, List.of())) {
+            shrinkToOne(pool);
+
+            shop.inTransaction(() -> afterCommit(() -> assertThatNoException()
+                    .isThrownBy(() -> shop.bean(SharedStates.class)
+                            .of(Services.plain(), "1")
+                            .transitionTo(Status.PAID)
+                            .orThrow())));
+
             assertThat(shop.hasRow("coordination_state")).isTrue();
         }
     }
@@ -315,7 +326,7 @@ class AfterCommitTests {
         });
     }
 
-    private static void afterCommit(Runnable work) {
+    static void afterCommit(Runnable work) {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCommit() {
