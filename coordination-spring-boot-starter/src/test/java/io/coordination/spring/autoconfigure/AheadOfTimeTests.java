@@ -146,7 +146,7 @@ class AheadOfTimeTests {
 
     @Test
     void optionalLibrariesHaveReflectionHints() throws IOException {
-        Pattern presenceCheck = Pattern.compile("ClassUtils\\.isPresent\\(\\s*\"([^\"]+)\"");
+        Pattern presenceCheck = Pattern.compile("(?:ClassUtils\\.|\\s)isPresent\\(\\s*\"([^\"]+)\"");
         try (Stream<Path> files = Files.walk(Path.of("src/main/java")).filter(Files::isRegularFile)) {
             List<String> names = new ArrayList<>();
             for (Path file : files.toList()) {

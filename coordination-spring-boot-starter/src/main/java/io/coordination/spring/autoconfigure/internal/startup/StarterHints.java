@@ -21,6 +21,7 @@ public final class StarterHints implements RuntimeHintsRegistrar {
 
     private static final List<String> OPTIONAL_LIBRARY_CLASSES = List.of(
             "com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl",
+            "com.baomidou.dynamic.datasource.annotation.DSTransactional",
             "com.fasterxml.jackson.databind.ObjectMapper",
             "com.zaxxer.hikari.HikariCredentialsProvider",
             "com.zaxxer.hikari.HikariDataSource",
@@ -34,6 +35,7 @@ public final class StarterHints implements RuntimeHintsRegistrar {
             "net.javacrumbs.shedlock.spring.annotation.SchedulerLock",
             "javax.cache.Cache",
             "org.hibernate.Session",
+            "org.mybatis.spring.SqlSessionHolder",
             "org.postgresql.PGConnection",
             "org.springframework.boot.jdbc.DataSourceBuilder",
             "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
