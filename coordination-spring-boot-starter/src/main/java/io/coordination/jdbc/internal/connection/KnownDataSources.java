@@ -35,21 +35,24 @@ public final class KnownDataSources {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final int MAX_WRAPPER_DEPTH = 20;
 
-    /** The settings readers, keyed by class name because all of these classes are optional dependencies. */
+    /** The settings readers of pools, keyed by class name because all of these classes are optional dependencies. */
     private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
             "com.zaxxer.hikari.HikariDataSource", pool -> HikariSettingsReader.of(pool),
             "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::readTomcatSettings,
             "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::readDbcpSettings,
             "com.mchange.v2.c3p0.ComboPooledDataSource", KnownDataSources::readC3p0Settings,
-            "com.alibaba.druid.pool.DruidDataSource", KnownDataSources::readDruidSettings,
-            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource", KnownDataSources::readUnpooledSettings,
-            "org.postgresql.ds.PGSimpleDataSource", KnownDataSources::readUnpooledSettings,
-            "org.mariadb.jdbc.MariaDbDataSource", KnownDataSources::readUnpooledSettings,
-            "com.mysql.cj.jdbc.MysqlDataSource", KnownDataSources::readUnpooledSettings,
-            "org.h2.jdbcx.JdbcDataSource", KnownDataSources::readUnpooledSettings);
+            "com.alibaba.druid.pool.DruidDataSource", KnownDataSources::readDruidSettings);
 
+    private static final List<String> UNPOOLED = List.of(
+            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource",
+            "org.postgresql.ds.PGSimpleDataSource",
+            "org.mariadb.jdbc.MariaDbDataSource",
+            "com.mysql.cj.jdbc.MysqlDataSource",
+            "org.h2.jdbcx.JdbcDataSource");
+
+    /** Pools come first, because a pool also unwraps to the data source of its driver, which lacks its settings. */
     private static final SingletonSupplier<List<Class<?>>> PRESENT_TYPES =
-            SingletonSupplier.of(() -> READERS.keySet().stream()
+            SingletonSupplier.of(() -> Stream.concat(READERS.keySet().stream().sorted(), UNPOOLED.stream())
                     .filter(name -> ClassUtils.isPresent(name, KnownDataSources.class.getClassLoader()))
                     .<Class<?>>map(name -> ClassUtils.resolveClassName(name, KnownDataSources.class.getClassLoader()))
                     .toList());
@@ -185,6 +188,9 @@ public final class KnownDataSources {
             Function<DataSource, @Nullable ConnectionSettings> reader = READERS.get(type.getName());
             if (reader != null) {
                 return reader;
+            }
+            if (UNPOOLED.contains(type.getName())) {
+                return KnownDataSources::readUnpooledSettings;
             }
         }
         return null;

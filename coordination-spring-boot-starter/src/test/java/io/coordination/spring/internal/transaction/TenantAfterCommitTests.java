@@ -135,8 +135,8 @@ class TenantAfterCommitTests {
             own.setMaximumPoolSize(1);
             shrinkToOne(shared);
 
-            shop.inTransaction(() -> afterCommit(() -> asTenant(() -> pay(shop, "plain", "switched"))));
             asTenant(() -> shop.inTransaction(() -> afterCommit(() -> pay(shop, "plain", "kept"))));
+            shop.inTransaction(() -> afterCommit(() -> asTenant(() -> pay(shop, "plain", "switched"))));
 
             assertThat(keysIn(shop, states)).isEmpty();
             assertThat(keysIn(shop, tenant + "." + states)).containsExactly("kept", "switched");
